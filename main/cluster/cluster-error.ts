@@ -31,7 +31,8 @@ export function requireOk(
 }
 
 /**
- * Builds a ClusterError, using the broker's message if it is readable. `advice` is dropped for authorization errors.
+ * Builds a ClusterError from a Kafka error code. It uses the broker's message unless that is empty or a dump of the
+ * request. `advice` is dropped for authorization errors.
  */
 export function clusterErrorFromCode(
   errorCode: number,

@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterAdmin } from './cluster-admin.ts';
 
-test('a preferred election fails if the response has only a top-level error', async () => {
+test('a preferred leader election fails if the response has an error but no partition results', async () => {
   const response = { errorCode: ErrorCode.CLUSTER_AUTHORIZATION_FAILED, replicaElectionResults: [] };
   const client = { sendToController: () => Promise.resolve(response) } as unknown as ClusterClient;
   const elect = new ClusterAdmin(client).handlers()['partition.electPreferred'];

@@ -12,7 +12,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
 const timeoutMs = 10_000;
-/** First DeleteTopics version that takes name-or-id entries instead of a list of names. */
+/** The first DeleteTopics version that uses the `topics` field instead of `topicNames`. */
 const firstDeleteByIdVersion = 6;
 const preferred = 0;
 const brokerDefault = -1;

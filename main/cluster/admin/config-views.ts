@@ -39,7 +39,10 @@ export function buildDescribeAllConfigsRequest(
 
 type DescribedConfig = DescribeConfigsResponse['results'][number]['configs'][number];
 
-/** Returns the values by name. Configs that are sensitive or have no value are omitted. */
+/**
+ * Returns the config values by name. Null values are omitted, which includes sensitive configs, because brokers hide
+ * their values.
+ */
 export function toConfigValuesByName(configs: readonly DescribedConfig[]): Record<string, string> {
   return Object.fromEntries(configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])));
 }

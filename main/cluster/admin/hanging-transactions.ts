@@ -1,8 +1,9 @@
 // Finds hanging transactions, which are open in a partition although no coordinator will ever end them. They block the
 // last stable offset permanently.
 //
-// Detection works like `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
-// transactions may still be running, so they are marked as doubtful and must not be offered for aborting.
+// Detection works like `kafka-transactions find-hanging`, with one addition. If a transaction's coordinator may be one
+// that could not be queried, the transaction might still be running. Its `doubt` field then gives the reason, and the
+// UI must not offer to abort it.
 
 import { isOpenTransactionState, type HangingTransactionSearchResult } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -14,14 +15,14 @@ import { describeListedTransactions, listTransactions } from './transaction-coor
 
 const transactionsTopic = '__transaction_state';
 /**
- * A transactional id that no producer uses. Describing it reveals whether this user is authorized to describe arbitrary
+ * A dummy transactional id. DescribeTransactions for it shows whether this user is authorized to describe arbitrary
  * transactional ids.
  */
 const unusedTransactionalId = 'an id that no producer has';
 
 /**
- * Finds hanging transactions whose last record is at or before `olderThanWallMs`. Throws ClusterError if no broker
- * responds.
+ * Finds hanging transactions whose last record has a timestamp at or before `olderThanWallMs`. Throws ClusterError if
+ * no broker responds.
  */
 export async function findHangingTransactions(
   client: ClusterClient,
@@ -60,9 +61,9 @@ export async function findHangingTransactionsIn(
 }
 
 /**
- * The coordinators' view of a transaction that is open in a partition. `isOngoing` is true if a coordinator also has
- * the transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction, and
- * null otherwise.
+ * What the coordinators report about a transaction that is open in a partition.
+ * - `isOngoing`: a coordinator also has the transaction open, so it is not hanging.
+ * - `doubt`: why the check is inconclusive, such as an unresponsive coordinator, or null if it is conclusive.
  */
 type CoordinatorCheck = { readonly isOngoing: boolean; readonly doubt: string | null };
 
@@ -90,15 +91,15 @@ async function queryCoordinators(
 }
 
 /**
- * Explains why a transaction that ListTransactions did not return might still have a coordinator. Returns null if every
- * coordinator responded and this user may describe all transactional ids.
+ * Returns why the ListTransactions results may be incomplete, such as an unresponsive coordinator or a missing
+ * permission. Returns null if they are complete.
  */
 async function unqueriedCoordinatorReason(
   client: ClusterClient,
   silentBrokers: readonly number[],
 ): Promise<string | null> {
-  // The transaction coordinators are the leaders of `__transaction_state`. `leaders` is null if the user cannot
-  // describe that topic, in which case any broker could be a coordinator.
+  // The transaction coordinators are the leaders of `__transaction_state`. If that topic's metadata is unavailable,
+  // `leaders` is null and any broker could be a coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
   if (silent !== undefined) return `broker ${silent} does not respond, and may be its coordinator`;

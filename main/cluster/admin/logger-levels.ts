@@ -25,7 +25,7 @@ export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Sets a logger's level. Null reverts it to the root logger's level. Throws ClusterError. */
+/** Sets a logger's level. If `level` is null, the logger reverts to the root logger's level. Throws ClusterError. */
 export async function setLogLevel(
   client: ClusterClient,
   brokerId: number,

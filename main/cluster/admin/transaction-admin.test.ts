@@ -62,8 +62,8 @@ async function begin(): Promise<Producer> {
 }
 
 /**
- * Writes to partition 0 and returns the error code. Before Produce version 12, the broker does not add the partition to
- * the transaction.
+ * Writes transactional records to partition 0 and returns the error code. With Produce version 11, the partition is not
+ * added to the transaction, which leaves the transaction hanging.
  */
 async function write({ producerId, producerEpoch }: Producer, count: number, version: 11 | 12 = 12): Promise<number> {
   const records = buildBatch(
@@ -115,10 +115,10 @@ test('fencing aborts the open transaction and rejects the producer’s further w
   expect(await write(producer, 1)).toBe(47);
 });
 
-test('a transaction unknown to its coordinator is found as hanging and can be aborted', async () => {
+test('an open transaction that its coordinator does not track is reported as hanging and can be aborted', async () => {
   await write(await begin(), 1);
   await cluster.world.runFor(5000);
-  // A transaction that its coordinator knows is not hanging, however old it is.
+  // A transaction is not hanging as long as its coordinator tracks it, however old it is.
   expect(await settle(hanging(1000))).toEqual(nothing);
   await settle(admin.fence(transactionalId));
   await write(await begin(), 3, 11);
@@ -130,7 +130,10 @@ test('a transaction unknown to its coordinator is found as hanging and can be ab
   expect(await settle(hanging(0))).toEqual(nothing);
 });
 
-/** Intercepts the client's requests. If the `answer` callback returns undefined, the request is sent to the cluster. */
+/**
+ * Lets the `answer` callback fake the responses to the client's requests. If it returns undefined, the request goes to
+ * the cluster.
+ */
 function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
   const send = client.send.bind(client) as (...question: unknown[]) => Promise<unknown>;
   client.send = ((nodeId: number, api: unknown, ...rest: unknown[]) =>
@@ -138,10 +141,10 @@ function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | 
 }
 const silence = (): Promise<never> => Promise.reject(new NetworkError('timeout', 'no answer'));
 
-/** A producer that no coordinator knows. */
+/** A producer id that no transaction coordinator has issued. */
 const stranger = { producerId: 777, producerEpoch: 0 };
 
-test('a transaction is not reported as safe to abort while a broker that may be its coordinator does not respond', async () => {
+test('transactions are not reported as safe to abort while the coordinator is unresponsive', async () => {
   const own = await begin();
   await write(own, 1);
   await write(stranger, 1, 11);
@@ -156,7 +159,7 @@ test('a transaction is not reported as safe to abort while a broker that may be 
   ]);
 });
 
-test('an unresponsive broker that is not a coordinator does not prevent aborting a hanging transaction', async () => {
+test('a hanging transaction is still reported as safe to abort if only non-coordinator brokers are unresponsive', async () => {
   await write(await begin(), 1);
   await write(stranger, 1, 11);
   await cluster.world.runFor(5000);
@@ -166,7 +169,7 @@ test('an unresponsive broker that is not a coordinator does not prevent aborting
   expect(found).toMatchObject([{ producerId: stranger.producerId, doubt: null }]);
 });
 
-test('an unresponsive leader is reported as a problem without failing the request', async () => {
+test('an unresponsive partition leader is reported as a problem instead of failing the whole lookup', async () => {
   await write(await begin(), 5);
   await write(stranger, 1, 11);
   const silent = client.leaderOf('ledger', 0);

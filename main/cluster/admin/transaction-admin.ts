@@ -34,8 +34,8 @@ const readUncommitted = 0;
 const readCommitted = 1;
 const latest = -1;
 /**
- * The transaction timeout in the InitProducerId request that fences a producer. Kafka's admin client uses its request
- * timeout for this value.
+ * The time limit for fencing a producer. As in Kafka's admin client, it is also sent as the transaction timeout in
+ * InitProducerId.
  */
 const fencingTimeoutMs = 10_000;
 const retryMs = 100;
@@ -167,7 +167,10 @@ export class TransactionAdmin {
     return found.nodeId;
   }
 
-  /** Returns end offsets, omitting partitions whose leader does not report one. */
+  /**
+   * Returns each partition's latest offset at the given isolation level. A partition is omitted if its leader does not
+   * return the offset.
+   */
   async #fetchEndOffsets(
     partitions: readonly TopicPartition[],
     isolationLevel: number,

@@ -1,5 +1,5 @@
-// Lists and describes transactions by querying every broker, since each knows only those that it coordinates.
-// Unresponsive brokers are reported alongside the results from the others.
+// Lists and describes transactions. Every broker is queried, because each knows only the transactions that it
+// coordinates. A broker that fails to respond is listed in `silentBrokers` instead of failing the call.
 
 import type { TransactionView } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -20,7 +20,7 @@ type DescribeTransactionsResult = {
   readonly silentBrokers: readonly number[];
 };
 
-/** Lists the transactions of the given producers, or all transactions if the list is empty. */
+/** Lists the transactions of the given producers, or all transactions if `producerIds` is empty. */
 export async function listTransactions(
   client: ClusterClient,
   producerIds: readonly number[],
@@ -59,8 +59,8 @@ export async function describeListedTransactions(
 }
 
 /**
- * Sends DescribeTransactions to one broker and returns the transactions that it coordinates. Throws if the broker does
- * not respond.
+ * Describes the given transactions on their coordinator. An id for which the broker returns an error is omitted. Throws
+ * if the broker does not respond.
  */
 export async function describeTransactions(
   client: ClusterClient,

@@ -29,7 +29,7 @@ test('a non-idempotent request that times out is not resent to another broker', 
   expect((await cluster.metadata(1, 'late')).partitions).toHaveLength(1);
 });
 
-test('a controller request fails after two brokers time out', async () => {
+test('a request forwarded to the controller fails with CONTROLLER_UNREACHABLE after two brokers time out', async () => {
   const cluster = new SimulatedCluster(5);
   await cluster.startAll();
   const { world } = cluster;

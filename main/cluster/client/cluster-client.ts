@@ -1,5 +1,5 @@
-// A Kafka client's view of a cluster (broker addresses, partition leaders and group coordinators), with a connection to
-// each broker. It uses only the Kafka protocol, so it works with any cluster.
+// A Kafka client that caches cluster metadata (broker addresses, partition leaders and group coordinators) and keeps a
+// connection to each broker. It uses only the Kafka protocol, so it works with any cluster.
 
 import { LoginGate } from '../../wire/net/login-gate.ts';
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -22,14 +22,16 @@ export type ClusterClientOptions = {
   readonly clientId: string;
   readonly credentials?: SaslCredentials | null;
   /**
-   * Delays new logins after a broker has rejected the credentials. Clients that use the same credentials should share
-   * one gate. By default, each client has its own.
+   * Delays new logins after a broker has rejected the credentials. Clients with the same credentials should share one
+   * LoginGate. By default, each client has its own.
    */
   readonly loginGate?: LoginGate;
-  /** How many times a login is attempted, a second apart, if it fails for a transient reason. */
+  /**
+   * The maximum number of login attempts while the login fails for a transient reason. Attempts are one second apart.
+   */
   readonly loginAttempts?: number;
   /**
-   * If true, the bootstrap connections are closed once requests are sent to specific broker ids, which leaves one
+   * If true, the client closes its bootstrap connections once it talks to brokers by id, so that it keeps only one
    * connection per broker.
    */
   readonly closesBootstrap?: boolean;
@@ -52,8 +54,7 @@ const defaultRequestTimeoutMs = 10_000;
 /** Timeout for a request that any broker can serve. When it expires, the next broker is tried. */
 const anyNodeTimeoutMs = 3000;
 /**
- * After this many brokers have timed out on a request that they forward to the controller, the controller is considered
- * unreachable.
+ * How many brokers may time out on a forwarded request before the client concludes that the controller is unreachable.
  */
 const controllerTimeoutsMax = 2;
 const coordinatorsMax = 1000;
@@ -62,8 +63,8 @@ const coordinatorsMax = 1000;
  */
 const throttleWaitMsMax = 15_000;
 /**
- * The maximum throttle time that the client accepts from a response. A longer one is capped, because the quota may be
- * raised before it elapses.
+ * A cap on the `throttleTimeMs` that the client takes from a response, because an administrator may raise the quota in
+ * the meantime.
  */
 const throttleMsMax = 60_000;
 const defaultLoginAttempts = 5;
@@ -83,12 +84,15 @@ export class ClusterClient {
   readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
   /**
-   * Set while the bootstrap address leads to a cluster with an unexpected cluster id. While it is set, only Metadata
-   * requests are allowed, so the wrong cluster is neither read nor changed.
+   * The error to throw while Metadata responses report a different cluster id than before, or null. All other requests
+   * fail with it, so that the wrong cluster is neither read nor changed.
    */
   #clusterIdMismatch: ClusterError | null = null;
   #controllerId = -1;
-  /** The id of the node that responded last. A request that any broker can serve is sent to this node first. */
+  /**
+   * The node to try first for a request that any broker can serve. It is normally the node that served the previous
+   * such request.
+   */
   #preferred: number | null = null;
 
   constructor(options: ClusterClientOptions) {
@@ -143,7 +147,7 @@ export class ClusterClient {
     return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1;
   }
 
-  /** Updates the cached leader from a response (KIP-951), if its epoch is newer. */
+  /** Updates a partition's cached leader from the leader hint in a response (KIP-951), if the hint's epoch is newer. */
   noteLeader(topic: string, partition: number, leader: PartitionLeader): void {
     const known = this.#topics.get(topic);
     const before = known?.partitions[partition];
@@ -152,8 +156,8 @@ export class ClusterClient {
   }
 
   /**
-   * Refreshes the metadata of the given topics, or of all topics if `names` is null. Returns whether it found a new
-   * partition or leader epoch.
+   * Refreshes the metadata of the given topics. Returns whether it found a new partition or leader epoch. If `names` is
+   * null, it rebuilds the cache for all topics, so every partition counts as new.
    */
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;
@@ -188,7 +192,7 @@ export class ClusterClient {
     return this.#unresponsive.has(nodeId);
   }
 
-  /** Replaces the broker addresses with those discovered by another client of the same cluster. */
+  /** Replaces the cached broker addresses with addresses that another client of the same cluster has discovered. */
   replaceNodes(nodes: Iterable<NodeEndpoint & { readonly id: number }>): void {
     this.#nodes.clear();
     for (const { id, host, port } of nodes) this.#nodes.set(id, { host, port });
@@ -200,8 +204,8 @@ export class ClusterClient {
     if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
     this.#closeBootstrap();
     const response = await this.#sendTo(nodeId, api, body, options);
-    // Make this broker the preferred node only now that it has responded, because its advertised address might have
-    // been unreachable from this machine.
+    // Prefer this broker over the bootstrap address only after it has responded, because its advertised address may be
+    // unreachable from this machine.
     if ((this.#preferred ?? -1) < 0) this.#preferred = nodeId;
     this.#closeBootstrap();
     return response;
@@ -211,7 +215,10 @@ export class ClusterClient {
     for (const id of this.#bootstrapIds) this.#connections.closeWhenIdle(id);
   }
 
-  /** Returns how much longer the broker throttles this client because of a quota, or 0 if it does not. */
+  /**
+   * Returns the remaining time for which a broker throttles this client because of a quota, or 0 if it is not
+   * throttled.
+   */
   throttleLeftMs(nodeId: number): number {
     return Math.max(0, (this.#throttledUntilMs.get(nodeId) ?? 0) - this.#options.runtime.clock.monotonicMs());
   }
@@ -238,8 +245,8 @@ export class ClusterClient {
   }
 
   /**
-   * Sends a request to one broker after another until one responds. A non-idempotent request is sent only once, to a
-   * broker that has just responded to another request.
+   * Sends a request that any broker can serve, trying one broker after another until one responds. A non-idempotent
+   * request is never retried. For it, the client first finds a live broker with a Metadata request.
    */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#requireSameClusterFor(api as Api);
@@ -313,8 +320,8 @@ export class ClusterClient {
   }
 
   /**
-   * Sends a request that changes topics. In a ZooKeeper cluster only the controller accepts such a request, whereas
-   * with KRaft any broker forwards it.
+   * Sends an admin request that the controller must handle, such as CreateTopics. In a ZooKeeper cluster it goes
+   * directly to the controller. With KRaft it goes to any broker, which forwards it.
    */
   async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     if (this.#preferred === null) await this.refresh([]);
@@ -327,12 +334,17 @@ export class ClusterClient {
     return this.send(this.#controllerId, api, body, { timeoutMs });
   }
 
-  /** Returns false if the broker that responded last does not support the API. */
+  /**
+   * Whether the cluster supports an API, judging by the broker that last served `sendToAny`. Returns true if there is
+   * no such broker yet.
+   */
   serves(api: Api): boolean {
     return this.#preferred === null || this.#connections.serves(this.#preferred, api);
   }
 
-  /** Returns the group's coordinator, which is cached until {@link forgetCoordinator} is called. */
+  /**
+   * Returns the node id of the group's coordinator. The result is cached, and {@link forgetCoordinator} discards it.
+   */
   async coordinatorOf(groupId: string): Promise<number> {
     const known = this.#coordinators.get(groupId);
     if (known !== undefined) return known;
@@ -380,8 +392,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if the bootstrap address now leads to a cluster with a different id. Call this before another
-   * client sends a request to the same address.
+   * Throws ClusterError if the latest Metadata response came from a different cluster than earlier ones. Code that
+   * reaches the same address through another client should call this first.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
@@ -414,7 +426,8 @@ export class ClusterClient {
       }
       const { name, topicId, isInternal } = each;
       const known = this.#topics.get(name);
-      // Keep the cached leader if its epoch is newer, because the responding broker may have stale metadata.
+      // Keep the cached leader if its epoch is newer, because this broker may have stale metadata. After a full
+      // refresh, there is no cached leader to keep.
       const newest = partitions.map((partition, index) => {
         const before = known?.topicId === topicId ? known.partitions[index] : undefined;
         if (before === undefined || before.leaderEpoch < partition.leaderEpoch) hasNewLeaderEpoch = true;

@@ -1,5 +1,5 @@
-// Fetches the active producers of partitions with DescribeProducers (KIP-664). Partitions that fail are reported with a
-// reason, alongside the results for the others.
+// Fetches the active producers of partitions with DescribeProducers (KIP-664). A partition that cannot be described is
+// listed in `problems` instead of failing the call.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -55,7 +55,7 @@ export async function describeProducers(
   return { producers, problems };
 }
 
-/** Describes why a request to a broker failed. */
+/** Returns a message for the user that explains why a request to a broker failed. */
 export function describeBrokerFailure(brokerId: number, error: unknown): string {
   return error instanceof NetworkError ? `broker ${brokerId} does not respond` : errorMessage(error);
 }

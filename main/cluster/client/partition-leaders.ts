@@ -10,7 +10,7 @@ export type TopicPartition = { readonly topic: string; readonly partition: numbe
 export type LeaderTopicPartitions = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
-  /** −1 if no record is at or after the requested timestamp. */
+  /** The offset, or −1 if no record is at or after the requested timestamp. */
   readonly offset: number;
   readonly timestamp: number;
 };

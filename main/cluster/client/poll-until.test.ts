@@ -6,7 +6,7 @@ test.each([
   ['seen at once', 0, 0],
   ['seen a moment later', 5, 100],
   ['never seen, and given up', Infinity, 2000],
-])('%s', async (_name, lateLooks, tookMs) => {
+])('pollUntil waits the expected time for a change that is %s', async (_name, lateLooks, tookMs) => {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock } = world.runtimeFor(1);
   const startMs = clock.monotonicMs();

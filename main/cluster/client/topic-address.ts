@@ -8,9 +8,9 @@ import type { ClusterClient } from './cluster-client.ts';
 const byNameVersionMax = 12;
 
 /**
- * Returns the topic id and the send options for a Fetch or Produce request. If the topic has no id, the options limit
- * the request to the API versions that use topic names. This is needed because brokers with
- * `inter.broker.protocol.version` below 2.8 advertise the newer versions but assign no topic ids.
+ * Returns the topic id and the send options for a Fetch or Produce request. If the topic has no id, the options
+ * restrict the request to versions that use topic names. For example, brokers with `inter.broker.protocol.version`
+ * below 2.8 advertise newer versions but assign no topic ids.
  */
 export function topicIdAndSendOptions(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
   const topicId = client.topic(topic)?.topicId ?? zeroUuid;

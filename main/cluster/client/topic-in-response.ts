@@ -1,10 +1,8 @@
-// Finds a topic's entry in a response, by name or, in newer API versions, by topic id. Pure.
-
 type Named = { readonly name: string; readonly topicId: string };
 
 /**
- * Finds a topic in a response. The name is preferred over the topic id, because clusters without topic ids give every
- * topic the same zero id.
+ * Finds a topic's entry in a response. It matches by name if the response has names, and otherwise by topic id. Names
+ * come first because clusters without topic ids give every topic the zero id.
  */
 export function findTopicInResponse<Topic extends Named>(
   topics: readonly Topic[],

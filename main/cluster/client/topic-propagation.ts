@@ -9,8 +9,8 @@ import { pollUntil } from './poll-until.ts';
 const responseTimeoutMs = 2000;
 
 /**
- * Waits until each broker's metadata lists the topic. Skips brokers that are down, and gives up on a broker after about
- * two seconds.
+ * Waits until each broker's metadata lists all of the topics. Skips brokers that are down, and gives up on a broker
+ * after about two seconds.
  */
 export async function waitForTopicPropagation(
   client: ClusterClient,

@@ -1,5 +1,6 @@
-// Verifies that every mask path matches a field, before anything is written. A misspelled path masks nothing, and a
-// warning at the end of the copy would come after the unmasked values have reached the disk.
+// Verifies, before a copy writes anything, that every mask path (the path of a field to mask) matches a field in the
+// source records. A misspelled path would mask nothing, and a warning afterwards would be too late: the unmasked values
+// would already be on disk.
 
 import type { MaskRules } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -7,15 +8,15 @@ import type { Portion } from './source-reader.ts';
 
 /**
  * Reads the topics round-robin, one chunk at a time, until every mask path has matched a field. One chunk is usually
- * enough. Throws ClusterError if a path matches no field in any of the topics.
+ * enough. Throws ClusterError if records were decoded but a path matched none of their fields.
  */
 export async function requireMatchingPaths(
   rules: MaskRules,
   topics: ReadonlyMap<string, AsyncGenerator<Portion>>,
   onPortion: (topic: string) => void,
 ): Promise<void> {
-  // Skip the check in `allExcept` mode. There, a misspelled path causes more fields to be masked than intended, which
-  // is safe.
+  // In `allExcept` mode, the paths name the fields to leave unmasked. A misspelled path then only masks more than
+  // intended, so nothing needs checking.
   const unmatched = new Set(rules.mode === 'only' ? rules.paths : []);
   const open = new Map(topics);
   let [decoded, skipped] = [0, 0];

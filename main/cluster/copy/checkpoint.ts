@@ -1,9 +1,9 @@
 // The checkpoint from which an interrupted copy resumes. It contains offsets and counts, but no record data, filter or
 // secret.
 //
-// Before each write, the copy saves the expected state after that write as `pending`. A write adds at most one batch to
-// each partition, so after a crash the target partition's end offset shows whether the write happened. No record is
-// therefore written twice, even if the source has been compacted in the meantime.
+// Before each write, the copy saves the state that it expects after the write as `pending`. A write adds at most one
+// batch to each partition, so after a crash the target partition's end offset shows whether the write happened. As a
+// result, no record is written twice, even if the source has been compacted in the meantime.
 
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
@@ -41,8 +41,8 @@ const topicState = v.object({
   lostOffsets: v.number(),
   changedSettings: settings,
   /**
-   * The original values of the target topic's configs that are changed only for the duration of the copy. Null means
-   * that the config was not set.
+   * The original values of the target topic's configs that the copy changes temporarily. Null means that the topic had
+   * no override.
    */
   settingsToRestore: v.record(v.string(), v.nullable(v.string())),
 });
@@ -87,9 +87,9 @@ export function readCheckpoint(options: CopyOptions): Checkpoint | null {
 }
 
 /**
- * Updates `state` when an interrupted copy resumes. A write that was in flight at the interruption may or may not have
- * reached the target, so each target partition's end offset is compared with the offsets expected before and after that
- * write. Throws ClusterError if the end offset does not show how far the copy got.
+ * Reconciles the checkpoint with the target when a copy resumes. The last write before the interruption may or may not
+ * have succeeded, and each target partition's end offset shows which. Throws ClusterError if an end offset is
+ * inconsistent with the checkpoint.
  */
 export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, number>): void {
   const pending = new Map(state.pending.map((each) => [each.partition, each]));
@@ -97,8 +97,8 @@ export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, 
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
-    // Accept records that other clients wrote to the target between two runs of the copy, unless a write to this
-    // partition was pending. Its outcome could then not be determined.
+    // Other clients may have written to the target partition since the last run. That is acceptable only if the copy
+    // had no write pending there, because their records would hide whether that write succeeded.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

@@ -1,4 +1,4 @@
-// Handlers of the `copy.*` endpoints. The maskers are loaded on first use, because most clusters never need them.
+// Handlers of the `copy.*` endpoints. They import the masking code on first use, because most clusters never need it.
 
 import type { CopyOutputs } from '../../contract/endpoints/copy.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

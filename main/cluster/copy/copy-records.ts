@@ -16,7 +16,7 @@ import { TopicWriter } from './topic-writer.ts';
 
 /**
  * Starts a copy, or resumes the one in `options.checkpoint`. A resumed copy keeps the topics, offset ranges and group
- * offsets of its first run. Throws ClusterError on failure, and a failed copy can be resumed too.
+ * offsets of its first run. Throws ClusterError on failure. A failed copy can also be resumed.
  */
 export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
   await requireValidOptions(options);

@@ -1,4 +1,4 @@
-// Summarizes the checkpoint of a copy for the user. Pure.
+// Builds the progress totals, result and warnings of a copy from its checkpoint. Pure.
 
 import { maskPathsOfTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { Checkpoint, PartitionState, TopicState } from './checkpoint.ts';
@@ -53,8 +53,8 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   if (unmasked.length > 0) {
     warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
   }
-  // Also warn about a topic in which some mask path matched but no path for the value did. A path such as `key` matches
-  // in every topic, and would otherwise suppress the warning.
+  // Also warn if a topic's keys or headers were masked but its values were not. A path such as `key` matches in every
+  // topic, so the previous check alone would miss this.
   const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
   if (partlyMasked.length > 0) {
     warnings.push(`No mask path matched a value in ${namesOf(partlyMasked)}, so those values were copied unmasked.`);
@@ -62,7 +62,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   return warnings;
 }
 
-/** Whether the rules have mask paths for this topic's record values, and none of those paths matched a field. */
+/** Whether the rules name fields to mask in this topic's record values, but none of those fields was found. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
   const paths = maskPathsOfTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',

@@ -1,4 +1,4 @@
-// The options and results of `copyRecords(options: CopyOptions): Promise<CopyResult>` in copy-records.ts.
+// The option and result types of `copyRecords` in copy-records.ts.
 
 import type { Bridge } from '../../contract/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -6,11 +6,10 @@ import type { Masking } from '../../serde/masking/mask-rules.ts';
 
 /** Selects the committed records to copy from each topic. A record must satisfy all of the conditions. */
 export type RecordSlice = {
-  /** The number of newest records per topic, or null for all of them. */
+  /** Copy only this many of each topic's newest records. Null means no limit. */
   readonly count: number | null;
   /**
-   * Each partition is copied from its first record with this timestamp or a later one. If null, it is copied from the
-   * log start.
+   * Start each partition at its first record with this timestamp or a later one. Null starts at the log start offset.
    */
   readonly sinceMs: number | null;
   /** A filter expression, or '' for none. */
@@ -24,7 +23,10 @@ export type GroupOffset = {
   readonly offset: number;
 };
 
-/** Stores the state from which a copy resumes. The text contains neither record data nor the masking secret. */
+/**
+ * Storage for the checkpoint from which an interrupted copy resumes. The checkpoint contains neither record data nor
+ * the masking secret.
+ */
 export type CheckpointStore = {
   /** Returns null if no copy has been started. */
   read(): string | null;
@@ -46,22 +48,22 @@ export type CopyOptions = {
   /** The mask rules and secret, or null to copy records unchanged. They must be the same when a copy is resumed. */
   readonly masking: Masking | null;
   /**
-   * The groups' committed offsets in the source. The result contains the corresponding target offsets, which the caller
-   * must commit.
+   * The consumer groups' committed offsets in the source. The copy translates them to target offsets and returns them,
+   * and the caller must commit them.
    */
   readonly groupOffsets: readonly GroupOffset[];
-  /** Limits the uncompressed bytes read from the source. Null means no limit. */
+  /** The rate limit for reading from the source, in uncompressed bytes. Null means no limit. */
   readonly bytesPerSecond: number | null;
   readonly checkpoint: CheckpointStore;
-  /** Cancels the copy after the write in flight. The result then has `isComplete: false`. */
+  /** Cancels the copy once the current write has finished. The result then has `isComplete: false`. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: CopyProgress) => void) | undefined;
 };
 
 export type CopyProgress = {
   /**
-   * `locating` determines the offset ranges to copy, and `checking` verifies that every mask path matches a field
-   * before anything is written.
+   * `locating` determines the offset ranges to copy. `checking` verifies that the fields to mask exist. Only `copying`
+   * writes to the target.
    */
   readonly phase: 'locating' | 'checking' | 'copying';
   readonly topic: string;
@@ -78,9 +80,9 @@ export type CopyProgress = {
 export type CopiedTopic = {
   readonly topic: string;
   readonly copied: number;
-  /** The records that were left out, by reason. A reason never contains record data. */
+  /** How many records were not copied, by reason. A reason never contains record data. */
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
-  /** The mask paths that matched a field in this topic. */
+  /** The field paths from the mask rules that matched a field in this topic. */
   readonly matchedPaths: readonly string[];
   /**
    * The topic configs that the copy changed permanently in the target, so that retention does not delete the copied
@@ -97,8 +99,8 @@ export type CopyResult = {
   readonly skipped: number;
   readonly topics: readonly CopiedTopic[];
   /**
-   * The groups' offsets translated to the target. Each is the target offset of the first copied record that the group
-   * had not read in the source.
+   * The consumer groups' offsets, translated to the target. Each points just past the last copied record that the group
+   * had read in the source.
    */
   readonly groupOffsets: readonly GroupOffset[];
   /** Warnings, as complete sentences, that the caller must show to the user. */

@@ -1,4 +1,4 @@
-// Derives from the user's secret the keyed hash function from which all masked values are computed.
+// Turns the user's masking secret into the keyed hash function that computes the masked values.
 
 import { createHmac, randomBytes, scryptSync } from 'node:crypto';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
@@ -10,9 +10,9 @@ export function generateMaskSecret(): string {
 }
 
 /**
- * Returns the keyed hash function for a secret. The key is derived with scrypt to slow down guessing, because one known
- * pair of an original and a masked value is enough to test a guess. The salt is fixed, so that the same secret gives
- * the same masked values in every clone.
+ * Returns the keyed hash function for a secret. An attacker who knows one original value and its masked form can test
+ * guesses of the secret, so the key is derived with scrypt to make guessing slow. The salt is fixed, so that the same
+ * secret always gives the same masked values.
  */
 export function keyedHashOf(secret: string): KeyedHash {
   if (latest?.secret !== secret) latest = { secret, hash: hmacWith(scryptSync(secret, 'highwater masks 1', 32)) };

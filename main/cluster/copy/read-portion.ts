@@ -78,8 +78,8 @@ export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): 
 }
 
 /**
- * Returns the masked record, or the reason why it must be skipped. Throws ClusterError if a schema lookup failed,
- * because a registry outage must stop the copy instead of causing records to be skipped.
+ * Returns the masked record, or a string that says why the record must be skipped. Throws ClusterError if a schema
+ * lookup failed, so that a registry outage stops the copy instead of skipping records.
  */
 export function maskRecord(
   topic: string,

@@ -16,8 +16,8 @@ const firstLimit = 100;
 const portionBytesMax = 1_600_000;
 const portionsPerSecond = 4;
 /**
- * The maximum number of consecutive reads without progress, as can happen during a leader election, before the copy
- * fails.
+ * The copy fails after this many consecutive reads without progress. A few such reads are normal during a leader
+ * election.
  */
 const stalledReadsMax = 20;
 const stalledPauseMs = 500;

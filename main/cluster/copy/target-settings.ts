@@ -1,4 +1,5 @@
-// Decides which settings of a target topic would reject, alter or delete the records that are about to be copied. Pure.
+// Determines which configs of a target topic must change so that it does not reject, alter or delete the copied
+// records. Pure.
 
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 
@@ -8,7 +9,7 @@ export type WriteFacts = {
   /** The range of the records' timestamps, or null if none has one. */
   readonly timestamps: { readonly oldest: number; readonly newest: number } | null;
   readonly batchBytes: number;
-  /** The largest total number of bytes that the copy will have written to any one partition after this write. */
+  /** The bytes copied to the largest partition so far, including this write. */
   readonly partitionBytes: number;
 };
 
@@ -19,9 +20,15 @@ export type SettingChanges = {
 };
 
 const unlimitedMs = '9223372036854775807';
-/** If retention would delete a copied record within this time, `retention.ms` is set to unlimited in the target. */
+/**
+ * The target's `retention.ms` is made unlimited if a copied record would expire within this time, or within half of
+ * `retention.ms` if that is longer.
+ */
 const shortestStayMs = 30 * 60_000;
-/** A safety margin for the timestamp limits, which covers the delay until the write reaches the broker. */
+/**
+ * A safety margin for the checks against `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`,
+ * because the write reaches the broker a little later.
+ */
 const marginMs = 60_000;
 
 export function neededSettings(configs: readonly Config[], facts: WriteFacts, nowMs: number): SettingChanges {
@@ -31,8 +38,8 @@ export function neededSettings(configs: readonly Config[], facts: WriteFacts, no
   const changes: SettingChanges = { temporary: {}, permanent: {} };
   const { temporary, permanent } = changes;
   if (valueOf('message.timestamp.type') === 'LogAppendTime') temporary['message.timestamp.type'] = 'CreateTime';
-  // Raise the size limits that the batch would exceed, which can happen if the source compressed the records better.
-  // Use twice the batch size, to leave room for larger batches later.
+  // Raise a size limit that the batch would exceed, which can happen if the source compressed the records better. The
+  // new limit is twice the batch size and at least 1 MiB, to leave room for later batches.
   for (const name of ['max.message.bytes', 'segment.bytes']) {
     if (isBelow(name, facts.batchBytes)) temporary[name] = String(Math.max(2 * facts.batchBytes, 2 ** 20));
   }

@@ -1,4 +1,4 @@
-// Writes the chunks of one topic to the target, and updates the topic's checkpoint state with each write.
+// Writes one topic's copied records to the target cluster, and updates the topic's checkpoint with each write.
 
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
@@ -14,19 +14,19 @@ import type { CopyOptions } from './copy-types.ts';
 import type { Portion } from './source-reader.ts';
 import { neededSettings, type WriteFacts } from './target-settings.ts';
 
-/** A record of the source, or the reason why it is skipped. */
+/** A source record and its position. For a skipped record, `record` is the reason instead. */
 type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
 
 /**
- * The maximum size of one write. It must be below the producer's maximum batch size, because resuming relies on each
- * write adding at most one batch to a partition.
+ * The maximum size of one write. It must stay below the producer's batch size limit, so that a write adds at most one
+ * batch to each partition. Resuming after a crash relies on that.
  */
 const writeBytesMax = 850_000;
 /** Upper bounds of the encoding overhead per record and per header in a record batch. */
 const [recordOverheadBytes, headerOverheadBytes] = [100, 10];
 /**
- * How long to wait after changing a topic config. One broker confirms the change, but the partition leaders may apply
- * it slightly later.
+ * How long to wait after changing a topic config, because the partition leaders may apply the change slightly after it
+ * is confirmed.
  */
 const settingsPropagationMs = 500;
 
@@ -62,8 +62,8 @@ export class TopicWriter {
       bytes += sizeOf(entry);
     }
     await this.#writeEntries(entries);
-    // Advance each partition to the reader's position, which is also past any transaction markers, aborted records and
-    // filtered-out records.
+    // Advance each partition to where the reader stopped. That can be beyond the last written record, because of
+    // transaction markers, aborted records and filtered-out records.
     const positions = offsetsByPartition(portion.positions);
     for (const own of state.partitions) own.next = Math.max(own.next, positions.get(own.partition) ?? 0);
     state.unfiltered += portion.unfiltered;
@@ -73,7 +73,7 @@ export class TopicWriter {
     }
   }
 
-  /** Restores the settings that were changed only for the copy. */
+  /** Restores the topic configs that were changed temporarily for the copy. */
   async restoreSettings(): Promise<void> {
     const original = Object.entries(this.#state.settingsToRestore);
     if (original.length === 0) return;
@@ -84,8 +84,8 @@ export class TopicWriter {
   }
 
   /**
-   * Returns the chunk's records, with their schema ids translated for the target, together with the skipped records.
-   * The result is sorted by partition and offset.
+   * Returns the records of a chunk, including skipped ones, sorted by partition and offset. Schema ids are translated
+   * to those of the target's registry.
    */
   async #entriesOf({ records, offsets, skipped }: Portion): Promise<readonly Entry[]> {
     const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));

@@ -1,5 +1,5 @@
-// Tries to reach each broker's advertised address. A wrong `advertised.listeners` is the usual reason why a client
-// connects and then hangs. Reports a result per broker, with a suggested fix for each failure.
+// Checks that each broker's advertised address is reachable, and suggests a fix if it is not. A wrong
+// `advertised.listeners` is the usual reason why a client connects and then hangs.
 
 import { isIP } from 'node:net';
 import type { ConnectionFix, ConnectionStep, SecurityProtocol } from '../../contract/connection-views.ts';
@@ -77,13 +77,13 @@ async function suggestFixes(
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);
-  // A broker's `advertised.listeners` can be read only from the broker that this client is connected to. For any other
-  // broker, assume that its listener is named after the security protocol.
+  // If the broker's `advertised.listeners` could not be read, assume a single listener that is named after the security
+  // protocol.
   const listeners = own ?? `${protocol}://${formatHostAndPort(broker)}`;
   const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // If the broker advertises a loopback address, it may belong to a Highwater cluster, so also suggest the --advertise
+  // A remote broker that advertises a loopback address may be run by Highwater, so also suggest Highwater's --advertise
   // flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({

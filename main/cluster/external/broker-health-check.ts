@@ -1,6 +1,6 @@
-// Checks the health of each external broker independently, with one small request on a dedicated connection. A full
-// poll can be slow and waits for many brokers, so one frozen or dead broker would otherwise delay the status of the
-// others.
+// Checks each broker of an external cluster with one small request on a dedicated connection. The checks run separately
+// from the poll of the whole cluster, because one frozen broker stalls that poll and would delay the status of all
+// other brokers.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
@@ -8,7 +8,7 @@ export type BrokerHealthCheckOptions = {
   readonly clock: Clock;
   /** Sends a cheap request to the broker. Rejects if it does not respond in time. */
   ask(brokerId: number, timeoutMs: number): Promise<unknown>;
-  /** Returns the delay between a health check's response and the next health check. */
+  /** Returns the pause between two health checks of a broker. */
   everyMs(): number;
   /** Called when a broker stops responding or responds again. */
   onChange(brokerId: number): void;
@@ -18,7 +18,10 @@ export type BrokerHealthCheckOptions = {
  * The response timeout of a health check. A frozen broker appears alive for at most this time plus the check interval.
  */
 const responseTimeoutMs = 3000;
-/** Timeout until a broker's first response, which includes TCP, TLS and SASL setup over a possibly slow link. */
+/**
+ * The timeout for a broker that has never responded. It is longer because it includes TCP, TLS and SASL setup over a
+ * possibly slow link.
+ */
 const firstResponseTimeoutMs = 10_000;
 /**
  * The delay before a failed health check is retried. One failure does not prove that the broker is down, because
@@ -29,7 +32,8 @@ const retryDelayMs = 200;
 type BrokerHealth = {
   lastResponseWallMs: number | null;
   /**
-   * The monotonic time of the first health check since the broker's last response, or null if no check is outstanding.
+   * The monotonic start time of the oldest health check since the broker's last response, or null if none has started
+   * since.
    */
   unansweredSinceMs: number | null;
   misses: number;
@@ -51,8 +55,8 @@ export class BrokerHealthCheck {
       const wasSilent = this.isSilent(id);
       health.timer?.cancel();
       this.#healthByBroker.delete(id);
-      // A removed broker that was unresponsive now loses that status, so notify the listener. No later health check
-      // would do so, because the broker is no longer monitored.
+      // A broker that is no longer monitored does not count as unresponsive. Report that change now, because no later
+      // health check will.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
@@ -63,7 +67,10 @@ export class BrokerHealthCheck {
     }
   }
 
-  /** Reschedules the pending checks with the current interval, for example after a page has opened. */
+  /**
+   * Reschedules the waiting checks with the current `everyMs()`. Call it when that interval has changed, for example
+   * after a page has opened.
+   */
   soon(): void {
     for (const [id, health] of this.#healthByBroker)
       if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.everyMs());
@@ -88,8 +95,8 @@ export class BrokerHealthCheck {
     const wasSilent = this.isSilent(id);
     health.timer = null;
     health.unansweredSinceMs ??= nowMs;
-    // The retry of a failed health check shares the deadline of the first attempt. Once a broker is marked as
-    // unresponsive, each health check gets a new deadline.
+    // A retry keeps the deadline of the failed attempt, so that it does not delay marking the broker as unresponsive.
+    // Once the broker is marked, each check gets a new deadline.
     const attemptTimeoutMs =
       health.lastResponseWallMs === null && !wasSilent ? firstResponseTimeoutMs : responseTimeoutMs;
     const deadlineMs = (wasSilent ? nowMs : health.unansweredSinceMs) + attemptTimeoutMs;

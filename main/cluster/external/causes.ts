@@ -1,4 +1,5 @@
-// Turns the failure of a connection test stage into a message and advice. Pure.
+// Explains a failed stage of the connection test (DNS, TCP, TLS, login and so on) with a message and advice for the
+// user. Pure.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -152,8 +153,8 @@ export function explainLoginFailure(error: unknown, mechanism: string): FailureE
 }
 
 /**
- * Explains a failed Metadata request. `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no
- * login.
+ * Explains a failed Metadata request. If the listener turned out to require a SASL login, `mechanisms` lists its
+ * mechanisms. Otherwise it is null.
  */
 export function explainMetadataFailure(error: unknown, mechanisms: readonly string[] | null): FailureExplanation {
   if (mechanisms !== null) {

@@ -1,4 +1,4 @@
-// Watches a simulated cluster as an external one, and checks how often it is polled and which changes are detected.
+// Runs a ClusterWatcher against a simulated cluster, and checks how often it polls and which changes it detects.
 
 import { expect, test, vi } from 'vitest';
 import type { ExternalSettings } from '../../contract/connection-views.ts';
@@ -81,7 +81,7 @@ async function commitFor(groupIds: readonly string[], { cluster, client }: Watch
   }
 }
 
-test('a frozen broker is unreachable within 5 s, while other brokers and all groups stay visible', async () => {
+test('a frozen broker is shown as unreachable within 5 s, while other brokers and all groups stay visible', async () => {
   const all = await watched(3);
   const { cluster, watch } = all;
   const { view } = watch;
@@ -151,7 +151,7 @@ test('pollNow() resolves only after the view has been updated, even if no page i
   watch.stop();
 });
 
-test('a KIP-848 group keeps its members while its coordinator moves', async () => {
+test('the view keeps the members of a KIP-848 group while its coordinator moves', async () => {
   const all = await watched(5);
   const { cluster, watch, client } = all;
   await commitFor(['new'], all);
@@ -248,7 +248,7 @@ test('polls every 2 s with a page open, every 30 s without, and immediately when
   watch.stop();
 });
 
-test('a broker failure produces events, and an outage of all brokers keeps the last view and shows an error', async () => {
+test('a broker failure produces events, and if all brokers fail, the last view stays visible with an error', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

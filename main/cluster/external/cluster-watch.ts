@@ -1,5 +1,5 @@
-// Polls an external cluster and maintains its view. The pause between polls grows with their duration, is longer while
-// no page is open, and backs off while no broker responds. Each broker also gets an independent health check.
+// Polls an external cluster and maintains the view of it that the UI shows. Polls become less frequent when they are
+// slow, when no page is open, or when they fail. Each broker also gets an independent health check.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
@@ -36,8 +36,8 @@ export type ClusterWatcherOptions = {
 const watchedIntervalMs = 2000;
 const unwatchedIntervalMs = 30_000;
 /**
- * The interval of broker health checks. This interval plus the 3 s response timeout is below 5 s, so a frozen broker is
- * shown as unreachable within 5 s.
+ * The interval of broker health checks while a page is open. Together with the 3 s response timeout, it ensures that a
+ * frozen broker is shown as unreachable within 5 s.
  */
 const healthCheckIntervalMs = 1500;
 /** The pause after a poll is at least this many times the poll's duration. */
@@ -54,7 +54,7 @@ export class ClusterWatcher {
   #timer: Timer | null = null;
   #isPolling = false;
   #isStopped = false;
-  /** True if a refresh was requested after the latest poll began. */
+  /** True if `pollNow` was called after the latest poll began, so another poll must follow immediately. */
   #isStale = false;
   /** Sequence numbers of the last poll started and the last poll finished. */
   #lastStartedPoll = 0;
@@ -65,8 +65,8 @@ export class ClusterWatcher {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * Counts how often a broker has become unresponsive. If the count rises during a poll, that poll waited for a
-   * timeout, so its duration is not used to set the polling interval.
+   * The number of times that any broker has become unresponsive. A poll during which it rises has probably waited for a
+   * timeout, so its duration does not affect the polling interval.
    */
   #brokerFailureCount = 0;
   #failures = 0;
@@ -110,8 +110,8 @@ export class ClusterWatcher {
   }
 
   /**
-   * Switches to the shorter polling interval, and polls immediately if the view is older than that interval. Call this
-   * when a page opens.
+   * Reschedules the next poll and the health checks. Call this when a page opens, so that the shorter intervals apply
+   * immediately.
    */
   soon(): void {
     if (this.#last !== null && !this.#isPolling) this.#schedulePoll();
@@ -119,7 +119,8 @@ export class ClusterWatcher {
   }
 
   /**
-   * Forces a full poll, for example after a change. Resolves when the poll finishes or after `withinMs` (default 2 s).
+   * Polls the cluster now, including the data that most polls skip. Resolves when that poll finishes, or after
+   * `withinMs` (default 2 s).
    */
   async pollNow(withinMs?: number): Promise<void> {
     const before = this.#lastStartedPoll;
@@ -159,7 +160,7 @@ export class ClusterWatcher {
       this.#poll().then(
         () => this.#schedulePoll(this.#isStale ? 0 : undefined),
         (error: unknown) => {
-          // A login that failed for a transient reason is retried at the shortest interval, without a growing backoff.
+          // After a transient login failure, retry at the shortest interval instead of backing off.
           const isTransient = error instanceof ClusterError && error.code === 'LOGIN_UNAVAILABLE';
           this.#failures = isTransient ? 1 : this.#failures + 1;
           this.#failure = errorMessage(error);
@@ -197,8 +198,8 @@ export class ClusterWatcher {
       if (this.#isStopped) return;
       this.#applyObservation(observation);
       this.#failures = 0;
-      // The poll's duration sets the polling interval. Ignore the first poll, which also opens the connections, and
-      // polls that waited for a timeout.
+      // Slow polls lengthen the polling interval. Do not count the first poll, which also opens the connections, or a
+      // poll that waited for a timeout.
       const isRepresentative =
         this.#pollCount > 1 && brokerFailureCount === this.#brokerFailureCount && !observation.gaps.hasWaited;
       if (isRepresentative) this.#tookMs = clock.monotonicMs() - startedMs;
@@ -278,7 +279,7 @@ export class ClusterWatcher {
     const current = [...gaps].map(([what, reason]) => ({ what, reason }));
     const lookedWallMs = this.#options.clock.wallMs();
     const changed = { ...external, lookedWallMs, gaps: current, isControllerSilent };
-    // Publish after every poll, even without changes, so that the page knows the age of its data.
+    // Publish after every poll, even if nothing changed, so that the UI can show how old its data is.
     this.view.setFacts({ clusterId, external: changed });
   }
 
@@ -308,7 +309,10 @@ export class ClusterWatcher {
   }
 }
 
-/** Describes the connection's security for the client code snippets that the screens offer. */
+/**
+ * Returns the connection's security settings, from which the UI generates client code snippets. Returns null for
+ * PLAINTEXT.
+ */
 function securedView(settings: ExternalSettings): SecuredListenerView | null {
   const { bootstrap, protocol, mechanism, user, token, awsRegion, certificate } = settings;
   if (protocol === 'PLAINTEXT') return null;

@@ -24,12 +24,12 @@ test.each([
   ['\ufeffa:1\u200b', 'a:1'],
   ['brokers:9092', 'brokers:9092'],
   ['kafka-bootstrap-server:9092', 'kafka-bootstrap-server:9092'],
-])('%s is parsed as %s', (text, expected) => {
+])('the bootstrap text %s is parsed as %s', (text, expected) => {
   expect(parseBootstrap(text).map(formatHostAndPort).join(',')).toBe(expected);
 });
 
 test.each(['', ',', 'broker:0', 'broker:70000', 'a b:1', '::1', '9092', 'broker: 9092', 'user:secret@host:1'])(
-  '"%s" is rejected',
+  'the bootstrap address "%s" is rejected',
   (text) => {
     expect(() => parseBootstrap(text)).toThrow(expect.objectContaining({ code: 'BAD_ADDRESS' }) as Error);
   },

@@ -76,7 +76,7 @@ export function normalizeClientTls({ authority, certificate, privateKey }: TlsIn
   };
 }
 
-/** Returns this process's environment and files as sources of credentials. */
+/** Returns credential sources that read this process's environment variables and the local disk. */
 export const localCredentialSources = (clock: Clock = nodeRuntime().clock): CredentialSources => ({
   clock,
   variable: (name) => process.env[name],
@@ -87,13 +87,15 @@ const defaultPort = 9092;
 const addressesMax = 32;
 
 /**
- * Parses `host:port,host:port`, whether typed or pasted from a configuration file. It also accepts
- * `bootstrap.servers=…`, quotes, and spaces, semicolons or newlines as separators. IPv6 addresses need brackets, a
- * `PROTOCOL://` prefix is ignored, and the port defaults to 9092. Throws ClusterError.
+ * Parses a list of bootstrap addresses such as `host:port,host:port`. The port defaults to 9092, IPv6 addresses need
+ * brackets, and a `PROTOCOL://` prefix is ignored. Throws ClusterError.
+ *
+ * Text pasted from a config file also works: `bootstrap.servers=…`, quoted addresses, and lists separated by spaces,
+ * semicolons or newlines.
  */
 export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   const addresses = settingValue(text.replaceAll(/[\u200b-\u200d\u2060\ufeff]/g, ''))
-    // A space separates two addresses only if it follows a port. Any other space is treated as a typo in the host name.
+    // A space separates two addresses only if it follows a port. A space elsewhere inside an address makes it invalid.
     .split(/[,;|"'`\r\n]|(?<=:\d{1,5}\/?)\s+/)
     .map((each) => each.trim().replace(/^-\s+/, ''))
     // Drop leftover JSON or YAML list syntax and line continuations.
@@ -109,12 +111,17 @@ export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   return addresses;
 }
 
-/** Matches the names that clients, frameworks and tools use for the bootstrap setting. */
+/**
+ * Matches the name of the bootstrap setting in its common spellings, such as `bootstrap.servers=` or `--broker-list`.
+ */
 const bootstrapSetting =
   /(?:^|[\s"'{-])[\w.-]*(?:bootstrap[._-]?servers?|broker[._-]?list|brokers)["']?\s*(?:=|:(?=\s|["'[])|\s)\s*/i;
 const nextSetting = /[\r\n]\s*["']?[\w.-]+["']?\s*(?:=|:(?=\s))|,\s*[\w.-]+\s*=|\s--?[a-z]/i;
 
-/** Extracts the bootstrap setting's value from pasted configuration. Returns any other text unchanged. */
+/**
+ * Extracts the bootstrap setting's value from pasted configuration. If the text has no such setting, it is returned
+ * unchanged.
+ */
 function settingValue(text: string): string {
   const found = bootstrapSetting.exec(text);
   if (found === null) return text;

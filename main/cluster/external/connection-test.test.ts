@@ -184,7 +184,7 @@ test('a server that never responds is distinguished from one that closes the con
   });
 });
 
-test('a TLS mismatch is detected in both directions', async () => {
+test('detects a plaintext client on a TLS listener, and a TLS client on a plaintext listener', async () => {
   const encrypted = await broker(undefined, {});
   expect(lastOf(await run(encrypted))?.message).toContain('requires TLS');
   const tls = { protocol: 'SSL' as const, tls: noTls };
