@@ -1,7 +1,8 @@
-// The engine's side of the contract, with one session per connected client. Pure: the shell passes messages in and out.
+// Serves the engine's endpoints and push channels, with one session per connected client. This module does no I/O: the
+// caller passes messages in and out.
 //
 // Every input is validated against its endpoint's schema before a handler runs, so handlers can trust their input
-// types. While the session is open, every well-formed request gets exactly one response, either an output or a refusal.
+// types. While the session is open, every well-formed request gets exactly one response, either an output or an error.
 // Closing the session ends all of its subscriptions.
 
 import * as v from 'valibot';

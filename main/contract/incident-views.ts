@@ -1,7 +1,10 @@
 // Types for incidents: possible causes and repairs, the state shown to the user on call, and the final report. Every
 // incident offers the same causes and repairs, so the choices do not give away the actual cause. Pure.
 
-/** The kind of component that a cause or repair applies to. `client` is one of the incident's own clients. */
+/**
+ * The kind of component that a cause or repair applies to. `client` means a producer or consumer that the incident
+ * drill runs.
+ */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
 type Choice = {
@@ -133,7 +136,7 @@ export type OnCallView = {
   readonly isClosed: boolean;
 };
 
-/** A symptom of the incident, and the screen, metric and command that showed it. */
+/** A symptom of the incident, with the screen, metric and command in which it can be seen. */
 export type IncidentSymptom = {
   /** When the symptom first became visible, or null if it never did. */
   readonly atMs: number | null;
@@ -146,22 +149,23 @@ export type IncidentSymptom = {
 /** The final report of an incident. All times are measured from the start of the run. */
 export type IncidentReport = {
   readonly cause: IncidentCauseKind;
-  /** The targets that count as a correct diagnosis. There can be several, because a broken link has two ends. */
+  /**
+   * The targets that a correct diagnosis may name. There can be several: a broken link, for example, has two brokers.
+   */
   readonly at: readonly string[];
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /** When clients were first affected, according to their own history. `wellAtMs` is when they finally recovered. */
+  /**
+   * When the clients were first affected, as they measured it themselves. `wellAtMs` is when they finally recovered.
+   */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];
-  /**
-   * The actions of the user on call. Null if the incident ran without a user, in which case the drill file's scripted
-   * steps applied the fix.
-   */
+  /** The user's diagnoses and repairs. Null if the incident ran unattended, with the drill file's scripted fix. */
   readonly onCall:
     | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
-        /** When the final diagnosis was given, or null if it was not correct. */
+        /** When the user gave the final diagnosis. Null if there was none or it was wrong. */
         readonly diagnosedAtMs: number | null;
       })
     | null;

@@ -4,9 +4,15 @@ export type KeyTrafficShare = { readonly key: string; readonly share: number };
 
 export type KeyDistribution =
   | { readonly kind: 'uniform'; readonly keys: number }
-  /** The n-th key has weight 1 / n^exponent, a distribution typical of words, shops and customers. */
+  /**
+   * A Zipf distribution, in which the n-th key has weight 1 / n^exponent. It is typical of real keys such as customer
+   * ids.
+   */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
-  /** Each hot key has its own share, and `keys` other keys split the remainder evenly. */
+  /**
+   * Each key in `hot` has its own share of the traffic. The rest is spread evenly over the other keys, whose number is
+   * `keys`.
+   */
   | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyTrafficShare[] }
   /** User-defined keys with arbitrary weights. */
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
@@ -31,14 +37,16 @@ export type KeyLabSetup = {
   readonly recordBytes: number;
   /** A member's processing time per record. */
   readonly workMs: number;
-  /** The initial layout. Its partition count determines which keys count as hot. */
+  /**
+   * The initial partition count, consumer count and key strategy. This partition count decides which keys count as hot.
+   */
   readonly layout: KeyLabLayout;
   /** If absent, the controller places the replicas and the brokers have no bandwidth limit. */
   readonly brokers?: KeyLabBrokers | undefined;
 };
 
 export type KeyLabBrokers = {
-  /** The brokers that hold the topic. They lead its partitions in turn. */
+  /** The brokers that host the topic. The partition leaders are assigned to them round-robin. */
   readonly ids: readonly number[];
   /** The bandwidth that each broker has for sending to its clients. */
   readonly bytesPerSecond: number;
@@ -48,7 +56,7 @@ export type MeasuredBroker = {
   readonly id: number;
   /** Rate of record batch bytes that the consumers received from the broker over the last two seconds. */
   readonly bytesPerSecond: number;
-  /** The bandwidth limit now in effect towards clients, or null if there is none. */
+  /** The broker's current bandwidth limit for sending to clients, or null if there is none. */
   readonly bytesPerSecondMax: number | null;
 };
 
@@ -79,7 +87,7 @@ export type KeyLabSample = {
   readonly atMs: number;
   readonly lag: number;
   readonly lagByMember: Readonly<Record<string, number>>;
-  /** `MeasuredBroker.bytesPerSecond` by broker id. */
+  /** The bytes per second that the consumers received from each broker, by broker id. */
   readonly sentByBroker: Readonly<Record<string, number>>;
 };
 
@@ -89,8 +97,8 @@ export type KeyLabChange = {
   readonly layout: KeyLabLayout;
   readonly lag: number;
   /**
-   * Time from the change until the lag fell to one second's worth of records. Null if it has not fallen that far yet,
-   * or was already that low.
+   * How long after this change the lag fell to one second's worth of records. Null if the lag was already that low, or
+   * has not fallen that far while this change was in effect.
    */
   readonly drainedMs: number | null;
 };
@@ -99,7 +107,6 @@ export type KeyLabRunView = {
   readonly state: 'preparing' | 'running' | 'ending' | 'ended';
   readonly topic: string;
   readonly setup: KeyLabSetup;
-  /** The current layout. */
   readonly layout: KeyLabLayout;
   readonly elapsedMs: number;
   readonly acknowledged: number;
@@ -109,7 +116,7 @@ export type KeyLabRunView = {
   readonly brokers: readonly MeasuredBroker[];
   readonly maxLag: number;
   readonly changes: readonly KeyLabChange[];
-  /** A push contains only the samples since the previous push. A response to `labs.keys` contains all of them. */
+  /** The lab's samples. A push contains only the new ones, whereas the `labs.keys` endpoint returns all of them. */
   readonly samples: readonly KeyLabSample[];
   /** Why the run could not continue. */
   readonly problem: string | null;

@@ -1,5 +1,5 @@
-// Types for time-based consumer lag and lag history, and the functions with which the page, the CLI and MCP interpret a
-// group's lag.
+// Types for consumer lag in time and for lag history, and helpers that interpret a group's lag. The page, the CLI and
+// the MCP server share them.
 
 import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
 
@@ -11,11 +11,11 @@ export type PartitionLagTimes = {
   /** The age of `oldestUnread`. It is 0 if no record is unread, and null if it is unknown. */
   readonly timeBehindMs: number | null;
   /**
-   * The time until `retention.ms` allows the broker to delete `oldestUnread`, or 0 if it already does. It is `never` if
-   * no time limit applies or no record is unread, and null if it is unknown.
+   * The time until `oldestUnread` exceeds `retention.ms`, or 0 if it already has. `never` means that there is no time
+   * limit or no unread record. Null means unknown.
    */
   readonly expiresInMs: number | 'never' | null;
-  /** True if `retention.bytes` may delete the unread records sooner. */
+  /** True if the topic also has `retention.bytes`, which may delete the unread records before `expiresInMs`. */
   readonly hasSizeLimit: boolean;
   /** Why `timeBehindMs` or `expiresInMs` is unknown, or null if both are known. */
   readonly problem: string | null;
@@ -29,7 +29,8 @@ export type GroupLagTimes = {
   /** True if `timeBehindMs` is unknown for some partition, which makes the group's value a lower bound. */
   readonly isPartial: boolean;
   /**
-   * The smallest `expiresInMs` among the group's partitions. It is `never` only if every partition's value is `never`.
+   * The shortest known time until a partition's oldest unread record expires. It is `never` if that applies to every
+   * partition, and otherwise null if no time is known.
    */
   readonly expiresInMs: number | 'never' | null;
   readonly partitions: readonly PartitionLagTimes[];
@@ -62,8 +63,8 @@ export function groupReadOffset(partition: GroupPartitionView): number | null {
 }
 
 /**
- * Whether this partition's lag is unknown and therefore makes the group's total lag unknown. An empty partition without
- * a committed offset does not, because it can have no lag.
+ * Whether the partition's lag is unknown, which also makes the group's total lag unknown. Returns false for an empty
+ * partition without a committed offset, because it cannot have any lag.
  */
 export function isLagMissing(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;

@@ -1,9 +1,10 @@
-// The client's side of `messages.latest`: applies each step of the scan to a bounded set of values. Pure.
+// Collects the latest value of each key from successive `messages.latest` responses, up to a limited number of keys.
+// Pure.
 
 import type { MessageOutputs, MessageView, PartitionBounds, PartitionOffset } from './endpoints/messages.ts';
 
 export class LatestPerKeyScan {
-  /** Whether matching keys were left out because of the limit. */
+  /** Whether matching keys were left out because the maximum number of keys was reached. */
   isLimited = false;
   /** The number of records without a key, which have no latest value. */
   keyless = 0;
@@ -20,7 +21,7 @@ export class LatestPerKeyScan {
     return [...this.#offsets].map(([partition, offset]) => ({ partition, offset }));
   }
 
-  /** The positions of the partitions that are not at their end. */
+  /** The read positions of the partitions that have not been scanned to their end. */
   get unfinished(): PartitionOffset[] {
     return this.positions.filter(({ partition }) => !this.#isFinished(partition));
   }
@@ -47,8 +48,8 @@ export class LatestPerKeyScan {
     for (const bounds of step.bounds) this.#bounds.set(bounds.partition, bounds);
     for (const keyId of step.superseded) this.#values.delete(keyId);
     for (const { keyId, message } of step.values) this.#values.set(keyId, message);
-    // Drop values below the log start offset. Retention may have deleted newer records for their keys before the scan
-    // read them.
+    // Drop values that retention has deleted in the meantime. They may be stale, because a newer record with the same
+    // key could have been deleted before the scan reached it.
     for (const [keyId, { partition, offset }] of this.#values) {
       if (offset < (this.#bounds.get(partition)?.logStartOffset ?? 0)) this.#values.delete(keyId);
     }

@@ -19,8 +19,8 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
 /** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
 export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => metrics[index] ?? null;
-  // Cap the follower offsets for the sake of drill runs saved by earlier Highwater versions. In live data, the engine
-  // has already capped them.
+  // Drill runs saved by earlier Highwater versions can show a follower ahead of its leader, so cap the follower offsets
+  // here. Live data is already capped.
   return capInSyncFollowerOffsets({
     ...view,
     logStartOffset: at(0),
@@ -35,9 +35,8 @@ export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartit
 }
 
 /**
- * Limits the offsets of the in-sync followers to those of the leader. Brokers report at different moments, so a
- * follower's report can be newer than its leader's, but a follower only has what it fetched from the leader. Replicas
- * outside the ISR keep their offsets, because a diverged log can really be longer.
+ * Caps the offsets of in-sync followers at the leader's. A follower can only appear to be ahead, when its report is
+ * newer than the leader's. Replicas outside the ISR are not capped, because a diverged log can really be longer.
  */
 export function capInSyncFollowerOffsets(view: PartitionView): PartitionView {
   const cap = (offset: number | null, limit: number | null) =>

@@ -1,5 +1,6 @@
 // The result types of a probe, which injects faults into a user's program and checks what happens to its records. A
-// "moment" is one such trial: one kind of fault, injected before or after one kind of request.
+// probe consists of trials, called "moments" in these types. Each trial injects one kind of fault before or after one
+// kind of request.
 
 /** The guarantees that a program can be tested against: no lost records, no duplicates, or both. */
 export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
@@ -23,8 +24,8 @@ export const disturbances = [
 export type Disturbance = (typeof disturbances)[number];
 
 /**
- * One trial of a probe: a fault injected at one kind of request. `before` means that the broker has not received the
- * request yet, and `after` that the program has not received the response yet.
+ * One trial of a probe: a fault injected at one kind of request. With `before`, the fault is injected before the broker
+ * receives the request. With `after`, it is injected before the program receives the response.
  */
 export type ProbeMoment = {
   readonly disturbance: Disturbance;
@@ -36,7 +37,7 @@ export type ProbeMoment = {
 /** Summarizes the requests that the program sent to one Kafka API before any fault was injected. */
 export type ApiUsageSummary = {
   readonly api: string;
-  /** The partitions, group or topics that the program's first request to this API concerned. */
+  /** The partitions, group or topics named in the program's first request to this API. */
   readonly subject: string;
   readonly count: number;
   /** `start` if the request is sent only at startup, `work` if it recurs while records are processed. */
@@ -49,24 +50,30 @@ export type RecordOutcome = {
   readonly topic?: string;
   readonly partition: number;
   readonly offset: number | null;
-  /** The number of results that the program produced for this input record. */
+  /** The number of outputs that the program produced for this input record. */
   readonly copies: number;
-  /** The number of results that this record has in an undisturbed run. Absent in older reports, where it is 1. */
+  /**
+   * The number of outputs that the program produces for this record without faults. If absent (in older reports), it is
+   * 1.
+   */
   readonly expected?: number;
-  /** Time from writing the record to its first result, or null if there is no result. */
+  /** The time from writing the input record to its first output, or null if there is no output. */
   readonly handledMs: number | null;
 };
 
 /** The history of one lost record. Times are counted from the moment at which the record was sent. */
 export type LostRecordStory = {
   readonly id: string;
-  /** The input topic, or an empty string for a record that the send command delivered. */
+  /** The input topic. It is empty if the record was passed to the program by the probe's `send` command. */
   readonly topic: string;
   readonly partition: number;
   readonly offset: number | null;
-  /** The number of results that the program did produce for this record, although the record counts as lost. */
+  /**
+   * The number of outputs that the program produced for this record. A record also counts as lost if only some of its
+   * outputs are missing.
+   */
   readonly copies: number;
-  /** Null if no commit past the record was observed. */
+  /** When the program committed an offset beyond this record, or null if no such commit was observed. */
   readonly committedAfterMs: number | null;
   readonly disturbedAfterMs: number;
 };
@@ -74,9 +81,11 @@ export type LostRecordStory = {
 export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
-   * `sound` means that the delivery guarantee held, and `broken` that it did not. `not reached` means that the program
-   * never sent the request. `undecided` means that the trial produced no evidence either way, and `note` gives the
-   * reason.
+   * The result of the trial:
+   * - sound: the delivery guarantee held
+   * - broken: the guarantee was violated, or the program stalled repeatedly
+   * - not reached: the program never sent the request
+   * - undecided: there is no evidence either way, and `note` gives the reason
    */
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
   /** Why the trial is undecided, or an observation that does not violate the guarantee. */
@@ -97,13 +106,13 @@ export type ProbeMomentResult = {
   readonly stoodStill: boolean;
   /** Number of times that the program exited on its own. */
   readonly ended: number;
-  /** The last line that the program printed before it stalled. Null if it did not stall or printed nothing. */
+  /** The last line that the program printed before it stalled, or null if there is none. */
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
   /** The history of one lost record. Absent if no record was lost, and in older reports. */
   readonly story?: LostRecordStory;
-  /** Identifies the finding that explains this result, by that finding's `cause` field. */
+  /** The `cause` of the ProbeFinding that explains this result, or null if there is none. */
   readonly cause: string | null;
 };
 
@@ -113,7 +122,9 @@ export type ProbeFinding = {
   readonly title: string;
   readonly why: string;
   readonly advice: string;
-  /** The trials that show this finding, as indexes into the report's `moments`. The clearest example comes first. */
+  /**
+   * The trials that demonstrate this finding, as indexes into `ProbeReport.moments`. The clearest example comes first.
+   */
   readonly moments: readonly number[];
 };
 
@@ -125,15 +136,15 @@ export type ProbeReport = {
   readonly from: string;
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
-  /** All input and output topics, of which `from` and `to` are the first. Absent in older reports. */
+  /** All input and output topics. `from` and `to` hold only the first of each. Absent in older reports. */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
   /** The client software that the program reported, for example `kafkajs 2.2.4`. */
   readonly clients: readonly string[];
   readonly passed: boolean;
-  /** Absent in older reports. `probeOutcome` derives it for those. */
+  /** Absent in older reports. Use `probeOutcome()`, which handles those too. */
   readonly outcome?: ProbeOutcome;
-  /** Why the outcome is undecided although the probe did not fail. */
+  /** Why a probe that ran without an error could not reach a verdict. */
   readonly undecided?: string;
   /**
    * The text of `--only`, which limited the probe to the trials with matching names. Absent if all trials were
@@ -146,7 +157,7 @@ export type ProbeReport = {
   readonly elapsedMs: number;
   readonly conversation: readonly ApiUsageSummary[];
   readonly moments: readonly ProbeMomentResult[];
-  /** The trials that were skipped because time ran out. */
+  /** The trials that were not run because the probe ended first, for example at its time limit. */
   readonly notTried: readonly ProbeMoment[];
   readonly findings: readonly ProbeFinding[];
 };

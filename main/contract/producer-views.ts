@@ -51,7 +51,10 @@ export type PresetBenchmarkResult = {
   readonly latencyP95Ms: number | null;
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
-  /** Results of killing the busiest leader under 10,000 records per second. Null if that phase was not requested. */
+  /**
+   * The results of killing the busiest leader while producing 10,000 records per second. Null if that phase was not
+   * run.
+   */
   readonly kill: {
     readonly brokerId: number;
     readonly sent: number;

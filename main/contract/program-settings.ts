@@ -1,4 +1,4 @@
-// The choices for running a user's program that the page, the command line and drill files share.
+// Options for running a user's program under a probe. The page, the command line and drill files share them.
 
 import * as v from 'valibot';
 

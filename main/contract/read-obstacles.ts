@@ -1,10 +1,10 @@
-// Accumulates the offset gaps and throttle times of successive `messages.read` responses, and describes them for the
-// page, exports and MCP. Pure.
+// Accumulates the offset gaps and throttle times of successive `messages.read` responses, and formats them as warnings.
+// Pure.
 
 import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
 
 export type ReadWarnings = {
-  /** The first gaps, kept as examples. */
+  /** The first few gaps of each cause, kept as examples. */
   readonly gaps: readonly ReadGap[];
   /** The total number of missing offsets for each cause, including the gaps that were not kept as examples. */
   readonly offsets: Readonly<Record<ReadGap['cause'], number>>;

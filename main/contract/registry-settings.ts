@@ -4,8 +4,8 @@ export const registryAuthMethods = ['none', 'basic', 'bearer', 'oauth'] as const
 
 export type RegistrySettings = {
   /**
-   * The name under which several connections share these registry settings, so that editing one connection edits all.
-   * If absent, the settings are not shared.
+   * Connections that use the same name share these registry settings, so an edit applies to all of them. If absent, the
+   * settings are not shared.
    */
   readonly name?: string | undefined;
   /** One URL, or several comma-separated URLs of the same registry. */
@@ -41,8 +41,8 @@ export function splitRegistryUrls(url: string): readonly string[] {
 type SecretDestination = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
 
 /**
- * Whether secrets saved with the settings `before` may be reused with the settings `now`. A saved secret may be sent
- * only to the URLs it was saved for, so that editing a URL cannot disclose it to another host.
+ * Whether the saved secrets may be reused after the registry settings change from `before` to `now`. A secret is sent
+ * only to the URLs that it was saved for, so that editing a URL cannot disclose it to another host.
  */
 export function canReuseRegistrySecrets(before: SecretDestination, now: SecretDestination): boolean {
   const known = splitRegistryUrls(before.url);

@@ -18,18 +18,18 @@ export type OutcomeList = Exclude<keyof OutageOutcome, 'quorumLost'>;
 
 export type RehearsalDifference = {
   readonly field: keyof OutageOutcome;
-  /** The partition or group, or `quorum`. */
+  /** The name of the partition or group that differs, or `quorum`. */
   readonly subject: string;
   /** Whether the failure was only predicted or only observed. */
   readonly only: 'predicted' | 'observed';
 };
 
 export type RehearsalResult = {
-  /** The outage, as `broker:2` or `rack:a`. */
+  /** The brokers and racks that the outage takes down, such as `broker:2` or `rack:a`. */
   readonly without: readonly string[];
-  /** The prediction for the source, limited to the partitions and groups that the clone has. */
+  /** The outcome predicted for the source cluster, limited to the partitions and groups that the clone has. */
   readonly predicted: OutageOutcome;
-  /** Measured with requests to the clone. Null if the run ended before the measurement. */
+  /** The outcome measured with requests to the clone. Null if the run ended before the measurement. */
   readonly observed: OutageOutcome | null;
   /** The reason that the clone gave for each observed failure, such as NOT_ENOUGH_REPLICAS. */
   readonly responses: Readonly<Record<OutcomeList, Readonly<Record<string, string>>>>;
@@ -38,13 +38,16 @@ export type RehearsalResult = {
    * counts as a difference.
    */
   readonly differences: readonly RehearsalDifference[];
-  /** Present if the outcome depends on data of the source that could not be read, so that the clone may differ. */
+  /**
+   * Set if some relevant data of the source cluster could not be read, so the clone may behave differently from the
+   * source.
+   */
   readonly isIncomplete?: true;
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };
   /** The fixes that the clone was built with. Empty for a rehearsal of the cluster as it is. */
   readonly appliedFixes: readonly string[];
-  /** The fixes that another rehearsal of the same outage can apply. */
+  /** The suggested fixes that can be applied to the clone when this outage is rehearsed again. */
   readonly availableFixes: readonly string[];
   /** The ways in which the clone differs from the source. */
   readonly notes: readonly CloneNote[];

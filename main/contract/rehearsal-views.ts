@@ -1,11 +1,12 @@
-// The subject and progress of a rehearsal, shared by the engine and the page.
+// Types for an outage rehearsal, which stops brokers on a temporary clone of a cluster. The engine and the page share
+// them.
 
 import type { DrillProgress, DrillRunRecord } from './drill-views.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * The outage to rehearse: either that of a health check finding, or a list of brokers and racks such as `broker:2` and
- * `rack:a`.
+ * The outage to rehearse. It is given either by a health check finding, or as a list of brokers and racks such as
+ * `broker:2` and `rack:a`.
  */
 export type RehearsalSubject = { readonly findingId: string } | { readonly without: readonly string[] };
 
@@ -24,7 +25,8 @@ export type RehearsalProgress = {
 };
 
 /**
- * The runs of the most recent rehearsal, without the fix and with it. Each run's `verdict.rehearsal` holds its result.
+ * The most recent rehearsal. `original` is the run on an unchanged clone, and `fixed` is the run with the suggested fix
+ * applied. Each run's result is in `verdict.rehearsal`.
  */
 export type RehearsalView = {
   readonly progress: RehearsalProgress;

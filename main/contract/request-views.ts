@@ -1,4 +1,5 @@
-// Types for the Requests screen. Brokers report requests only while the screen is open.
+// Types for the Requests screen. Brokers report requests only while there is a subscriber, such as that screen or a
+// probe.
 
 import type { BinaryFieldView } from './endpoints/segments.ts';
 
@@ -59,8 +60,11 @@ export type RequestView = {
    */
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
   /**
-   * The time that the request was queued behind earlier requests. The next three fields are the later phases: being
-   * handled, waiting (for replicas, for example), and held behind earlier responses.
+   * The time that the request spent in each phase:
+   * - queuedMs: queued behind earlier requests
+   * - handledMs: being handled
+   * - waitedMs: waiting, for example for replicas
+   * - heldMs: complete, but held behind earlier responses
    */
   readonly queuedMs: number;
   readonly handledMs: number;
@@ -81,7 +85,7 @@ export type RequestView = {
  */
 export type RequestsPush = {
   readonly requests: readonly RequestView[];
-  /** Sorted by request count, highest first. Null if the list has not been updated. */
+  /** The clients, sorted by request count, highest first. Null if this push does not update the list. */
   readonly clients: readonly ClientView[] | null;
   readonly clientCount: number;
 };
@@ -107,8 +111,8 @@ export type MessageTree = {
 export type RequestDetails = {
   readonly correlationId: number;
   /**
-   * The decoded request. Null if its frame was not captured, either because it may contain secrets or because too many
-   * requests arrived at once. The same holds for `answer`, which is also null if there was no response.
+   * The decoded request and response. Each is null if it was not captured, because it may contain secrets or too many
+   * requests arrived at once. `answer` is also null if there was no response.
    */
   readonly request: MessageTree | null;
   readonly answer: MessageTree | null;

@@ -26,10 +26,14 @@ export function parseRetentionConfigs(configs: readonly Config[]): RetentionConf
   };
 }
 
-/** Returns the retention period that a record with this timestamp has already exceeded, or null if it has not. */
+/**
+ * Returns the topic's `retention.ms` if a record written with this timestamp would already be past it, and null
+ * otherwise.
+ */
 export function exceededRetentionMs(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
   const { deletes, retentionMs } = parseRetentionConfigs(configs);
-  // With LogAppendTime the broker replaces the timestamp. A negative timestamp means that the record has none.
+  // The timestamp is irrelevant if the broker replaces it (LogAppendTime), or if it is negative, which means "no
+  // timestamp".
   const isReplaced = configs.some(({ name, value }) => name === 'message.timestamp.type' && value === 'LogAppendTime');
   if (!deletes || retentionMs < 0 || isReplaced || timestamp < 0) return null;
   return nowMs - timestamp > retentionMs ? retentionMs : null;

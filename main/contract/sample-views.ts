@@ -18,7 +18,10 @@ export type GroupSample = {
    * there are too few samples.
    */
   readonly consumedPerSecond: number | null;
-  /** Growth rate of the partitions that the group commits to. Null in the same cases as `consumedPerSecond`. */
+  /**
+   * The growth rate of the end offsets of the group's partitions. Null if the group has no offsets or there are too few
+   * samples.
+   */
   readonly producedPerSecond: number | null;
   /** Time until the lag reaches zero at the current rates. Null if the lag is not shrinking or a rate is unknown. */
   readonly timeToDrainMs: number | null;

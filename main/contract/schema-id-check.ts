@@ -1,8 +1,8 @@
-// Checks already encoded records before they are written to a topic, for example those of an exported file. Pure: it
-// only sends requests.
+// Checks the schema ids of already encoded records, such as those of an exported file, before they are written to a
+// topic. Its only I/O is through the given request function.
 //
-// A schema id is valid only in its own registry. Another schema with that id may read the same bytes without an error,
-// as different data.
+// A schema id is valid only in its own registry. In another registry, the same id can refer to a schema that silently
+// decodes the bytes as different data.
 
 import { decodeSchemaFramed } from '../serde/decoders/registry-decoder.ts';
 import {
@@ -16,7 +16,7 @@ import type { PackedRecord } from '../serde/records/packed-records.ts';
 import type { Bridge } from './contract.ts';
 import type { SchemaForReading } from './endpoints/schemas.ts';
 
-/** The number of schema lookups that are remembered. */
+/** The maximum number of cached schema lookups. */
 const referencesMax = 1000;
 
 /** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
@@ -43,8 +43,8 @@ export class SchemaIdCheck {
   }
 
   /**
-   * Returns the reason why a key or value cannot be written unchanged, or null. `decoded` is the JSON text that an
-   * export gives next to the bytes, or null.
+   * Returns the reason why a key or value cannot be written unchanged, or null if it can. `decoded` is the JSON that
+   * the export file recorded for these bytes, if any. This registry must decode them to the same JSON.
    */
   async problemOf(record: PackedRecord, part: RecordPart, decoded: string | null): Promise<string | null> {
     const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];

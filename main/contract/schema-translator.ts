@@ -1,8 +1,9 @@
-// Rewrites the schema ids of records that are copied to another cluster. Pure: it only sends requests.
+// Rewrites the schema ids of records that are copied to another cluster. Its only I/O is through the given request
+// functions.
 //
-// An id is valid only in its own registry. The target may have another schema with the same id, and that schema can
-// read the same bytes without an error, as different data. A record therefore keeps its id only if both registries mean
-// the same schema by it.
+// A schema id is valid only in its own registry. In the target registry, the same id can refer to a schema that
+// silently decodes the bytes as different data. Each id is therefore replaced with the id that the same schema has in
+// the target registry.
 
 import { errorMessage } from '../core/error-message.ts';
 import { confluentFramingBytes } from '../serde/decoders/decoders.ts';
@@ -25,7 +26,10 @@ type Side = { readonly request: Bridge['request']; readonly topic: string };
 type TranslatorOptions = {
   readonly source: Side;
   readonly target: Side;
-  /** Whether a schema that the target's registry lacks is registered there. Otherwise its records are not copied. */
+  /**
+   * If true, schemas that the target registry lacks are registered there. If false, the records that use them are not
+   * copied.
+   */
   readonly registers: boolean;
 };
 
@@ -58,8 +62,8 @@ export class SchemaTranslator {
       if (bytes === null || reference === null) continue;
       const { source } = this.#options;
       const key = `${part} ${reference}`;
-      // Check whether the target has a registry before contacting the source's registry. If it has none, records are
-      // copied unchanged, so the copy works even while the source's registry is down.
+      // Query the target's registry first. If the target has none, records are copied unchanged, even while the
+      // source's registry is down.
       if (this.#hasTargetRegistry && this.#sourceSchemas.size === 0) {
         this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
       }

@@ -43,7 +43,10 @@ export type BrokerView = {
   /** Null for an external broker. */
   readonly logDir: string | null;
   readonly rack: string | null;
-  /** True if the broker was added to an existing local cluster. It is not a quorum voter and can be removed. */
+  /**
+   * True for a local broker that was not one of the initial quorum voters, for example because it was added later. Only
+   * such a broker can be removed.
+   */
   readonly isAdded?: boolean;
   /**
    * The process state according to the supervisor. An external broker is `running` while it responds, `unreachable`
@@ -59,7 +62,9 @@ export type BrokerView = {
   readonly brokerEpoch: number | null;
   /** Memory, CPU and byte rates are null for external brokers, because Kafka does not report them to clients. */
   readonly residentBytes: number | null;
-  /** The longest time in about the last 30 s during which the broker was too busy to respond. Absent if unknown. */
+  /**
+   * The longest time in about the last 30 s during which the broker was too busy to respond. Null or absent if unknown.
+   */
   readonly longestPauseMs?: number | null;
   /** CPU usage over the last interval, where 1 is one full core. It can exceed 1. */
   readonly cpuShare: number | null;
@@ -82,8 +87,8 @@ export type ReplicaView = {
    */
   readonly state: 'leader' | 'in-sync' | 'lagging' | 'offline';
   /**
-   * Null until the broker reports it. For the leader in an external cluster, this is the high watermark, the only end
-   * offset visible to clients.
+   * The replica's log end offset, or null until the broker reports it. For a leader in an external cluster, this is the
+   * high watermark, because clients cannot see the real log end.
    */
   readonly logEndOffset: number | null;
   readonly highWatermark: number | null;
@@ -151,7 +156,7 @@ export type GroupPartitionView = {
   readonly topic: string;
   readonly partition: number;
   readonly committedOffset: number | null;
-  /** A share group's start offset, below which every record is finished. Absent for other groups. */
+  /** A share group's start offset: all earlier records have been processed. Absent for other groups. */
   readonly startOffset?: number | null;
   readonly logStartOffset?: number | null;
   readonly logEndOffset: number | null;
@@ -185,14 +190,18 @@ export type GroupView = {
     readonly partitionCount: number;
   }[];
   readonly partitions: readonly GroupPartitionView[];
-  /** Null if the group has no offsets, or if the lag of a partition that is not empty is unknown. */
+  /**
+   * The sum of the partitions' lags. Null if the group has no offsets or a partition's lag is unknown. Empty partitions
+   * without a commit are ignored.
+   */
   readonly totalLag: number | null;
   /**
-   * For a group without members, the number of partitions of its topics that have records but no commit. As in Kafka's
-   * tools, they are not in `partitions` or `totalLag`. Absent if there are none.
+   * The number of non-empty partitions in the group's topics that have no committed offset. It is set only for a group
+   * without members, and is absent instead of 0. As in Kafka's tools, `partitions` and `totalLag` leave these
+   * partitions out.
    */
   readonly uncommittedPartitions?: number;
-  /** Null or absent until enough commits have been observed, and while the coordinator does not report. */
+  /** Null or absent until enough commits have been observed, and while the group's coordinator is unavailable. */
   readonly status?: GroupStatus | null;
   /** True if the user is notified when the group stalls or stops. */
   readonly isWatched?: boolean;
@@ -211,7 +220,7 @@ export type WorkloadView = {
   readonly consumedPerSecond: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;
-  /** Time since the oldest unacknowledged send, or null while writes are succeeding. */
+  /** How long the producers have been waiting for an acknowledgement, or null while writes are succeeding. */
   readonly unavailableForMs: number | null;
   /** The latest error since the last acknowledged write. */
   readonly lastError: string | null;
@@ -264,8 +273,8 @@ export type ClusterView = {
   /** The registry URL for clients that use authentication, TLS or both. */
   readonly securedSchemaRegistryUrl?: string | null;
   /**
-   * How clients authenticate with an external cluster's registry. Absent if the registry needs no login or uses the
-   * same login as the brokers.
+   * How clients authenticate with an external cluster's registry. Absent for a local cluster, or if there is no
+   * registry.
    */
   readonly schemaRegistryLogin?: Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'>;
   /** `dataDir` and `profile` are null for an external cluster. */
@@ -300,12 +309,12 @@ export type BrokerChangeProgress = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
   /**
-   * The number of partitions moved so far. The field `of` is the total. Both are 0 while the reassignments are being
-   * planned.
+   * `done` counts the partitions that have been moved, and `of` is the total. Both are 0 while the reassignments are
+   * being planned.
    */
   readonly done: number;
   readonly of: number;
-  /** Why the change did not complete. */
+  /** Why adding or removing the broker failed, or null. */
   readonly problem: string | null;
 };
 

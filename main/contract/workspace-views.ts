@@ -10,7 +10,10 @@ export type LocalSettings = {
   /** One rack per broker, in broker id order. A null or missing entry means no rack. */
   readonly racks: readonly (string | null)[];
   readonly profile: NonNullable<ClusterView['profile']>;
-  /** Client port of broker 1. The other brokers use the following ports. If null, a free range is picked and saved. */
+  /**
+   * The client port of the first broker. The other brokers use the following ports. If null, a free range is picked and
+   * saved.
+   */
   readonly port: number | null;
   /** Kafka properties for every broker. */
   readonly configs: Readonly<Record<string, string>>;
@@ -32,7 +35,9 @@ export type WorkspaceView = {
   readonly id: string;
   readonly name: string;
   readonly settings: WorkspaceSettings;
-  /** The ids of a local cluster's brokers, in the order of `settings.racks`. Absent until they are decided. */
+  /**
+   * The ids of a local cluster's brokers, in the order of `settings.racks`. Absent until the ids have been assigned.
+   */
   readonly brokerIds?: readonly number[] | undefined;
   /** The names of the secrets saved for a connection. Their values are never included in a view. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
@@ -59,7 +64,7 @@ export type WorkspaceView = {
   /** True while a drill is running on this cluster. */
   readonly drilling: boolean;
   readonly figures: WorkspaceMetrics | null;
-  /** Set for a clone that is not complete, and that therefore cannot be started. */
+  /** Set if the workspace is an unfinished clone, which cannot be started. */
   readonly clone?: 'building' | 'incomplete' | undefined;
 };
 
@@ -67,7 +72,7 @@ export type WorkspaceView = {
 export type WorkspaceMetrics = {
   readonly clusterId: string;
   readonly bootstrap: string;
-  /** Bootstrap servers for containers and other machines. Absent if they cannot connect. */
+  /** Bootstrap servers for containers and other machines. Absent if the cluster accepts only local connections. */
   readonly externalBootstrap?: string;
   readonly state: ClusterView['state'];
   readonly brokersUp: number;

@@ -17,7 +17,7 @@ export const brokerInputs = {
   }),
   'broker.logDirs': v.object({ brokerId }),
   'broker.loggers': v.object({ brokerId }),
-  /** A null level reverts to the root logger's level. The change lasts until the broker exits. */
+  /** With a null level, the logger inherits its level again. The change lasts until the broker exits. */
   'broker.setLogLevel': v.object({
     brokerId,
     logger: v.pipe(v.string(), v.minLength(1)),
@@ -34,7 +34,7 @@ export type LogDirView = {
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
   readonly usedBytes: number;
-  /** Largest first, at most `logDirReplicasMax`. */
+  /** The largest replicas in the directory, in descending order of size. At most `logDirReplicasMax` are listed. */
   readonly replicas: readonly {
     readonly topic: string;
     readonly partition: number;

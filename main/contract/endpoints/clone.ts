@@ -1,5 +1,5 @@
-// Endpoints that clone a running workspace to a new local cluster, and that compare two running workspaces. They
-// address the app, and send only requests that change nothing to the clusters that they read.
+// Endpoints that clone a running cluster into a new local cluster, or compare two running clusters. The app serves
+// them, not an individual cluster. They send only read-only requests to the clusters that they read.
 
 import * as v from 'valibot';
 import type { CloneJobView, CloneSummary } from '../clone-views.ts';
@@ -24,7 +24,7 @@ export const cloneInputs = {
   'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
   'clone.progress': v.object({ id }),
   'clone.cancel': v.object({ id }),
-  /** Resumes an interrupted clone. It works only for a clone that was interrupted since the app was started. */
+  /** Resumes an interrupted clone. This is not possible once the app has been restarted. */
   'clone.resume': v.object({ id }),
   'clone.compare': v.object({ first: id, second: id, topics }),
 } as const;

@@ -5,8 +5,8 @@ import type { ClusterView } from '../views.ts';
 
 const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minValue(0)) });
 /**
- * If true, the response is sent only after the replicas have moved. If false, the response is sent earlier, and
- * progress and errors appear in the cluster view.
+ * If true, the response is sent only after the replicas have moved. By default, the moves continue in the background,
+ * and their progress and errors appear in the cluster view.
  */
 const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});
@@ -26,15 +26,15 @@ export const clusterInputs = {
   'broker.resume': brokerInput,
   /** Performs a controlled shutdown and starts the broker again. */
   'broker.restart': brokerInput,
-  /** Adds a broker on this machine. Unless `takesShare` is false, a share of the replicas is moved to it. */
+  /** Adds a broker on this machine. Some existing replicas are moved to the new broker unless `takesShare` is false. */
   'broker.add': v.object({
     rack: v.optional(v.nullable(v.string())),
     takesShare: v.optional(v.boolean()),
     waitsForMoves,
   }),
   /**
-   * Starts moving a broker's replicas away, after which the broker and its files are deleted. Only added brokers can be
-   * removed.
+   * Moves a broker's replicas away, and then deletes the broker and its files. The cluster's initial quorum voters
+   * cannot be removed.
    */
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
@@ -61,7 +61,7 @@ export const clusterInputs = {
     messagesPerSecond: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
   }),
   'workload.stop': nothing,
-  /** Adds an event to the journal when an assistant calls an MCP tool. */
+  /** Records in the cluster's event journal that an AI assistant has called an MCP tool. */
   'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;
 

@@ -18,8 +18,8 @@ export const connectInputs = {
   'connect.describe': named,
   'connect.plugins': v.object({}),
   /**
-   * Validates a connector config. When a connector is being edited, `existing` names it, and its stored secrets replace
-   * the masked values in `config`.
+   * Validates a connector config. To validate an edit, pass the connector's name as `existing`. The masked secrets in
+   * `config` are then replaced with that connector's stored values.
    */
   'connect.validate': v.object({ config, existing: v.nullable(name) }),
   'connect.create': v.object({ name, config, stopped: v.boolean() }),
@@ -28,7 +28,10 @@ export const connectInputs = {
   'connect.pause': named,
   'connect.resume': named,
   'connect.stop': named,
-  /** Restarts a connector. `scope` selects the failed connector instance and tasks, all of them, or one task by id. */
+  /**
+   * Restarts a connector. `scope` is `all` for the connector and its tasks, `failed` for only those that have failed,
+   * or the id of one task.
+   */
   'connect.restart': v.object({
     name,
     scope: v.union([v.picklist(['failed', 'all']), v.pipe(v.number(), v.integer(), v.minValue(0))]),
@@ -56,7 +59,10 @@ export type ConnectOutputs = {
   'connect.restart': { readonly restarting: number | null };
   'connect.delete': null;
   'connect.offsets': readonly ConnectorOffset[];
-  /** Connect's own description of the result, which reports whether the plugin needs manual steps. */
+  /**
+   * Kafka Connect's response message. It indicates whether the offsets must also be changed manually in an external
+   * system.
+   */
   'connect.alterOffsets': { readonly message: string };
   'connect.resetOffsets': { readonly message: string };
 };

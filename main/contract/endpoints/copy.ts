@@ -34,8 +34,8 @@ export const copyInputs = {
   /** Reads the records at the given offsets. */
   'copy.readSelected': v.object({ topic, places, masking: maskingSchema }),
   /**
-   * Previews masking on a sample with a temporary secret, and suggests fields to mask. The sample consists of the
-   * records at the offsets in `places`, or of the topic's newest records if `places` is null.
+   * Previews masking on sample records, using a temporary secret, and suggests fields to mask. `places` lists the
+   * offsets of the sample. If it is null, the topic's newest records are used.
    */
   'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
 } as const;
@@ -47,7 +47,7 @@ export type CopyReadResponse = {
   readonly offsets: readonly number[];
   /** The records that could not be read or masked. A reason never contains record data. */
   readonly skipped: readonly (PartitionOffset & { readonly reason: string })[];
-  /** The mask paths that matched a field. */
+  /** The field paths of the masking rules that matched at least one field. */
   readonly matchedPaths: readonly string[];
 };
 
@@ -68,9 +68,9 @@ export type MaskPreview = {
   })[];
   /** The number of sampled records that would be skipped. */
   readonly skipped: number;
-  /** The paths that apply to this topic but match no field in the sample. */
+  /** The field paths of the masking rules that apply to this topic but match no field in the sample. */
   readonly unmatchedPaths: readonly string[];
-  /** The fields that look personal and that the rules leave unmasked. */
+  /** The unmasked fields that appear to contain personal data. */
   readonly suggestions: readonly FieldSuggestion[];
 };
 

@@ -17,7 +17,7 @@ export const drillInputs = {
   'drill.run': v.object({
     source,
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-    /** The user's prediction for each question. */
+    /** The user's answer to each of the drill's prediction questions. */
     predictions: v.optional(v.array(v.nullable(v.string()))),
     /** Confirms that the user has reviewed the commands that the drill runs. */
     mayRunPrograms: v.optional(v.boolean()),
@@ -35,7 +35,7 @@ export type DrillOutputs = {
   'drill.run': { readonly runId: string };
   'drill.abort': null;
   'drill.runs': {
-    /** The full progress of the current run, or null if no drill is running. */
+    /** The progress of the current run, or null if no drill is running. */
     readonly current: DrillProgress | null;
     readonly runs: readonly DrillRunSummary[];
   };

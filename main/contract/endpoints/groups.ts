@@ -31,10 +31,15 @@ export const groupInputs = {
   'groups.describe': v.object({ groupId }),
   /** Returns the group's rebalance events, which are retained longer than other journal events. */
   'groups.events': v.object({ groupId }),
-  /** Fetches the oldest unread records of the groups. Groups that are not in the cluster view are omitted. */
+  /**
+   * Returns each group's lag in time, which is the age of its oldest unread record. Groups that are not in the cluster
+   * view are omitted.
+   */
   'groups.lagTimes': v.object({ groupIds: v.pipe(v.array(groupId), v.maxLength(lagTimesGroupsMax)) }),
   'groups.lagHistory': v.object({ groupId }),
-  /** Chooses whether the group raises an alert when it stalls or stops. Nothing changes in the cluster. */
+  /**
+   * Turns on or off the alert that Highwater raises when this group stalls or stops. Nothing changes in the cluster.
+   */
   'groups.watch': v.object({ groupId, isWatched: v.boolean() }),
   'groups.previewReset': reset,
   'groups.reset': reset,

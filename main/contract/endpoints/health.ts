@@ -1,4 +1,4 @@
-// Endpoints that read a whole cluster and check it for risks. They send only requests that change nothing.
+// Endpoints that read a whole cluster and check it for risks. They send only read-only requests.
 
 import * as v from 'valibot';
 import type { ClusterShape } from '../cluster-shape.ts';
@@ -9,13 +9,16 @@ export const observeMsMax = 15 * 60_000;
 export const healthInputs = {
   'health.shape': v.object({}),
   /**
-   * Reads the shape and runs every check. `observeMs` is the time between the two samples that show whether groups
-   * advance and how fast disks fill.
+   * Runs every health check. The cluster is sampled twice, `observeMs` apart, to see whether groups advance and how
+   * fast disks fill.
    */
   'health.check': v.object({
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(observeMsMax))),
   }),
-  /** Renders the latest check as HTML. If `without` names brokers or racks, it renders their outage instead. */
+  /**
+   * Renders the latest health check as HTML. If `without` lists brokers or racks, the report shows the predicted effect
+   * of losing them instead.
+   */
   'health.report': v.object({
     clusterName: v.string(),
     without: v.array(

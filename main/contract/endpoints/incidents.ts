@@ -1,5 +1,5 @@
-// Endpoints for the user on call: starting an incident, and recording diagnoses and repairs. The incident's state is
-// pushed on `drill.progress`, and the run's verdict shows whether the diagnosis was right.
+// Endpoints for incident drills, in which the user diagnoses and repairs a hidden fault. The incident's state is pushed
+// on `drill.progress`. The verdict at the end shows whether the diagnosis was right.
 
 import * as v from 'valibot';
 import { causeKinds, repairKinds } from '../incident-views.ts';

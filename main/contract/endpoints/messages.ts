@@ -26,8 +26,8 @@ const timestamp = v.union([
 const isolation = v.picklist(['read_uncommitted', 'read_committed']);
 
 /**
- * The maximum length of a saved schema. It is lower than the limit for a schema file, because browsers store only 5 MB
- * per page.
+ * The maximum length of a schema that the user saves in the Messages screen for decoding. It is lower than the limit
+ * for a schema file.
  */
 export const schemaTextMax = 1024 * 1024;
 const decoderChoice = v.object({
@@ -88,7 +88,10 @@ const messagePlan = v.object({
   seed: v.string(),
 });
 
-/** `json` is the line format of exports. `values` has the decoded values, and `raw` has the values' bytes. */
+/**
+ * The formats of one line of output: `json` is a whole record as in an export, `values` is the decoded value, and `raw`
+ * is the value's bytes.
+ */
 const lineFormats = ['json', 'values', 'raw'] as const;
 export type LineFormat = (typeof lineFormats)[number];
 
@@ -114,8 +117,8 @@ export const messageInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * Starts at the newest `count` offsets across all partitions. The range may include up to `count` older offsets
-       * as well. A compacted topic may yield fewer records.
+       * Selects the newest `count` offsets across all partitions. The range can also include older offsets, but is
+       * rarely more than twice as large. A compacted topic may yield fewer than `count` records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -152,25 +155,31 @@ export const messageInputs = {
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
   }),
-  /** Like `messages.read`, but returns whole records as formatted lines, and far more of them per request. */
+  /**
+   * Like `messages.read`, but returns each record untruncated as one formatted line. A response can hold far more
+   * records.
+   */
   'messages.lines': v.object({
     topic,
     positions,
     until: positions,
     isolation,
-    /** The response never has more records than this. Null leaves the number to the engine. */
+    /** The maximum number of records in the response. If null, the engine chooses the limit. */
     countMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
     expression: v.string(),
     format: v.picklist(lineFormats),
   }),
-  /** One step of a scan for the latest value per key. `LatestPerKeyScan` supplies the positions and applies the response. */
+  /**
+   * Runs one step of a scan for the latest value of each key. On the client, `LatestPerKeyScan` builds up the result
+   * from these steps.
+   */
   'messages.latest': v.object({
     topic,
     positions,
     /**
-     * The ids of the keys whose values the client holds from earlier steps of the scan. `keysMax` is the maximum number
-     * of keys that the client can hold.
+     * The ids of the keys that the client has collected in earlier steps of the scan. `keysMax` limits how many keys it
+     * may collect.
      */
     heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
     keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
@@ -224,7 +233,7 @@ export const messageInputs = {
     topic,
     /** Base64 of the format in main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
-    /** Number of leading records whose individual results are returned. */
+    /** The response includes an individual result for this many records at the start of the input. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
   /** Produces `count` generated messages, starting at index `from`. A given plan always yields the same messages. */
@@ -261,13 +270,16 @@ export type PartitionBounds = {
   readonly endOffset: number;
 };
 
-/** A range of offsets that left the log while a read was in progress. */
+/** A range of offsets that was deleted or truncated from the log while a read was in progress. */
 export type ReadGap = {
   readonly partition: number;
   readonly fromOffset: number;
   /** The first offset after the gap. */
   readonly toOffset: number;
-  /** `deleted`: the log start moved past unread offsets. `truncated`: the log end moved back before the position. */
+  /**
+   * `deleted` means that the log start offset moved past unread records. `truncated` means that the log was truncated
+   * below the read position.
+   */
   readonly cause: 'deleted' | 'truncated';
 };
 
@@ -275,22 +287,29 @@ export type ReadGap = {
 export type DecodedView = {
   /** The decoded text, or hex if decoding failed. It is truncated if the bytes exceed the preview size. */
   readonly text: string;
-  /** `text` with union values labeled by their type, if the schema has unions that would otherwise be ambiguous. */
+  /**
+   * A variant of `text` in which each union value is labeled with its type. It is set only for schemas whose union
+   * values would be ambiguous without labels.
+   */
   readonly labeledText: string | null;
   /**
-   * `text` with the omitted proto3 defaults filled in, for the table's field columns. Absent if no defaults were
-   * omitted, `text` is truncated or `omitVerbatim` is set. Null if the result would be too large.
+   * A variant of `text` that includes the proto3 fields that were omitted because they have default values. It is null
+   * if there are too many such fields. It is absent if there are none, if `text` is truncated, or if the request set
+   * `omitVerbatim`.
    */
   readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
   readonly kind: string;
-  /** The format of the bytes, such as `Avro` or `CBOR`. It equals `kind` unless they were converted to JSON. */
+  /**
+   * The format of the original bytes, such as `Avro` or `CBOR`. It differs from `kind` only if the bytes were converted
+   * to JSON.
+   */
   readonly format: string;
   /** True if `text` is just the raw bytes as text, hex or Base64, without any interpretation. */
   readonly isVerbatim: boolean;
   /** Why decoding failed. */
   readonly problem: string | null;
-  /** The assumption made, if the format was inferred from weak evidence. */
+  /** If the format had to be guessed, a description of the guess. */
   readonly guess: string | null;
   /** Extra information, such as the schema's subject and version. */
   readonly note: string | null;
@@ -305,12 +324,13 @@ export type MessageView = RawMessageView & {
     readonly key: DecodedView | null;
     readonly value: DecodedView | null;
     /**
-     * Why the key or value could not be decoded, or null if the record does not count as undecoded. The response's
-     * `undecoded` list groups records by this text.
+     * Why the key or value could not be decoded, or null. A binary key in an unknown format is common and does not
+     * count as a failure.
      */
     readonly failure: string | null;
     /**
-     * True if the schema lookup failed, as opposed to finding no schema. A later read may be able to decode the record.
+     * True if the request to the schema registry failed, so that a later read may be able to decode the record. False
+     * if the registry just has no such schema.
      */
     readonly hasFailedLookup: boolean;
   };
@@ -377,23 +397,25 @@ export type MessageOutputs = {
   'messages.positions': {
     readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
-    /** Partitions whose leader did not respond. They appear in neither `positions` nor `bounds`. */
+    /**
+     * The partitions whose offsets could not be read, for example because their leader did not respond. They appear in
+     * neither `positions` nor `bounds`.
+     */
     readonly unanswered: readonly number[];
   };
   'messages.read': {
-    /** Sorted by timestamp. */
+    /** The records, interleaved by timestamp. Each partition's records stay in offset order. */
     readonly messages: readonly MessageView[];
     readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
     readonly scanned: number;
     readonly scannedBytes: number;
-    /** Number of records on which the expression threw an error. */
+    /** The number of records for which the filter expression threw an error. */
     readonly failed: number;
-    /** The error of the first such record. */
+    /** The first error that the filter expression threw. */
     readonly failedReason?: string | undefined;
     /**
-     * The number of scanned records whose key or value was needed but could not be decoded, by reason. The filter sees
-     * an undecoded key or value as hex.
+     * The number of records whose key or value could not be decoded, by reason. Filters see such a key or value as hex.
      */
     readonly undecoded: readonly UndecodedCountByReason[];
     /** True if every partition was read to its end. */
@@ -420,7 +442,10 @@ export type MessageOutputs = {
     MessageOutputs['messages.read'],
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
-    /** The ids in `heldKeyIds` whose keys have a newer record. The client removes them before it adds `values`. */
+    /**
+     * The keys from the request's `heldKeyIds` for which this step found a newer record. The client drops their old
+     * values before it adds `values`.
+     */
     readonly superseded: readonly string[];
     readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
     /** True if matching values were left out because of `keysMax`. */
@@ -438,9 +463,15 @@ export type MessageOutputs = {
     readonly refused: number;
     /** Number of records that may or may not have been written. */
     readonly unconfirmed: number;
-    /** Individual results for the first `firstTold` records and for the first failures. */
+    /**
+     * The individual results of the first few failed records, and of as many leading records as the request's
+     * `firstTold` specifies.
+     */
     readonly told: readonly IndexedResult[];
-    /** Set if all records failed with the same error and that error is not record-specific. */
+    /**
+     * The error that rejected the whole import. Null if the records did not all fail with the same error, or if the
+     * error concerns an individual record.
+     */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
   'messages.generate': {
@@ -451,6 +482,6 @@ export type MessageOutputs = {
     /** The error message of the first failure. */
     readonly problem: string | null;
   };
-  /** Results are in the order of `places`. */
+  /** The results are in the order in which the request lists the records. */
   'messages.copy': { readonly results: readonly ProducedRecord[] };
 };

@@ -25,7 +25,7 @@ export const moveInputs = {
       v.minLength(1),
       v.maxLength(reassignmentsPerRequestMax),
     ),
-    /** Replication throttle per broker, or null for none. The throttle is removed when the moves finish. */
+    /** The replication throttle of each broker, or null for none. The throttle is removed when the moves finish. */
     bytesPerSecond: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
   }),
 } as const;

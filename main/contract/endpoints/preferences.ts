@@ -4,12 +4,15 @@
 import * as v from 'valibot';
 
 /**
- * The limits on the preferences of the app or of one cluster. The size limit allows for schemas that the user has
- * pasted.
+ * These limits apply separately to the app's preferences and to each cluster's. The size limit leaves room for schemas
+ * that the user has pasted.
  */
 export const preferenceLimits = { entriesMax: 2_000, bytesMax: 8 * 1024 * 1024, nameLengthMax: 512 } as const;
 
-/** The whole app, or one cluster. A null `workspace` is the one that the app was started with. */
+/**
+ * Selects the preferences of the whole app or of one cluster. A null `workspace` means the cluster that the app was
+ * started with.
+ */
 const scope = v.union([v.literal('app'), v.object({ workspace: v.nullable(v.string()) })]);
 export type PreferenceScope = v.InferOutput<typeof scope>;
 

@@ -47,8 +47,8 @@ export const probeInputs = {
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
   /**
-   * Exports a probe's report. The `drill` format is a drill file that repeats the trial at `index`. Without `index`, it
-   * repeats the clearest example of the first finding.
+   * Exports a probe's report. The `drill` format is a drill file that reproduces one injected fault: the one at `index`
+   * in the report, or by default the clearest example of the first finding.
    */
   'probe.report': v.object({
     probeId,

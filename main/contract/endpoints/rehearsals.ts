@@ -1,5 +1,5 @@
-// Endpoints that rehearse an outage on a temporary clone. They only read the cluster that they are sent to. One
-// rehearsal runs at a time, and the runs of the latest subject are kept in memory.
+// Endpoints that rehearse an outage on a temporary clone of the cluster. The cluster itself is only read. One rehearsal
+// runs at a time, and only the results for the latest outage are kept, in memory.
 
 import * as v from 'valibot';
 import type { RehearsalView } from '../rehearsal-views.ts';

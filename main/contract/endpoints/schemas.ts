@@ -33,7 +33,10 @@ export const schemaInputs = {
    * registries need one request per subject.
    */
   'schemas.rows': v.object({ subjects: v.pipe(v.array(subject), v.maxLength(200)) }),
-  /** `version` requests an older version, which an external registry does not load by default. */
+  /**
+   * Returns a subject's versions. For an external registry, older versions are not all loaded, so pass `version` to
+   * include a particular one.
+   */
   'schemas.subject': v.object({ subject, version: v.optional(version) }),
   /** Checks validity and compatibility without registering the schema. */
   'schemas.check': sentSchema,
@@ -50,8 +53,8 @@ export const schemaInputs = {
   /** Looks up schemas for messages that carry a schema GUID in a header. */
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
   /**
-   * Looks up the schema of one message by id or GUID. `subject` is the message's default subject, such as
-   * `orders-value`. The subject selects the registry context, because an id is unique only within a context.
+   * Looks up the schema of one message by id or GUID. Ids are unique only within a registry context, so `subject` (such
+   * as `orders-value`) selects the context.
    */
   'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
   /** Returns the latest version of a subject, for encoding messages. */
@@ -67,7 +70,7 @@ export type SchemaReferenceView = v.InferOutput<typeof reference>;
 
 export type SubjectView = {
   readonly subject: string;
-  /** Null until it is fetched with `schemas.rows`. */
+  /** The latest version. It can be null in a `schemas.list` response, in which case `schemas.rows` fetches it. */
   readonly latest: LatestVersionView | null;
   /**
    * The subject's own compatibility level, or null if it has none. Absent if unknown or not yet fetched with
@@ -75,8 +78,8 @@ export type SubjectView = {
    */
   readonly level?: string | null;
   /**
-   * The registry's built-in default compatibility level. Set only for a subject that has other settings but no level of
-   * its own, because registries apply the built-in default to such a subject instead of the global level.
+   * Set if the subject has its own settings but no compatibility level. Registries then apply their built-in default
+   * level instead of the global one, and this field holds that default.
    */
   readonly builtInLevel?: string;
 };
@@ -156,8 +159,8 @@ export type SchemaOutputs = {
   /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
   /**
-   * Versions are sorted newest first. `level` is the effective compatibility level, or null if the registry does not
-   * report it. `numbers` lists every version, whereas `versions` may hold only the newest and the requested one.
+   * `numbers` lists all version numbers. `versions` has the details, newest first, but may be limited to the newest and
+   * the requested version. `level` is the effective compatibility level, or null if the registry does not report it.
    */
   'schemas.subject': {
     readonly level: string | null;
@@ -174,7 +177,10 @@ export type SchemaOutputs = {
   /** Null if the registry has no such schema. The request fails if the schema exists but cannot be used. */
   'schemas.resolve': SchemaForReading | null;
   'schemas.forWriting': SchemaForWriting;
-  /** `level` is as in `schemas.list`. `unread` lists the subjects that the registry did not reveal. */
+  /**
+   * `level` is the global compatibility level, or null if the registry does not report it. `unread` lists the subjects
+   * that could not be read.
+   */
   'schemas.export': {
     readonly level: string | null;
     readonly subjects: readonly ExportedSubject[];

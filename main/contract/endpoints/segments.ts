@@ -65,7 +65,7 @@ export type SegmentView = {
   /** Number of entries in use. The rest of an active segment's index is preallocated space. */
   readonly indexEntries: number;
   readonly timeIndexEntries: number;
-  /** The first batch's base timestamp and the last timestamp in the time index. Each is null if unknown. */
+  /** The base timestamp of the segment's first batch, or null if it is unknown. */
   readonly firstTimestamp: number | null;
   readonly largestTimestamp: number | null;
   readonly modifiedMs: number;
@@ -91,7 +91,10 @@ export type BatchView = {
   readonly baseSequence: number;
   readonly isTransactional: boolean;
   readonly isControl: boolean;
-  /** Whether the CRC is valid. Null if the CRC was not checked because the listed batches were too large in total. */
+  /**
+   * Whether the batch's CRC is valid, or null if it was not checked. Each request checks only a limited number of
+   * bytes.
+   */
   readonly crcHolds: boolean | null;
 };
 
@@ -111,7 +114,7 @@ export type StoredRecordView = {
   readonly index: number;
   readonly offset: number;
   readonly timestamp: number;
-  /** Byte range of the record in `records`, or in `bytes` if the batch is uncompressed. */
+  /** The record's byte range in the batch. For a compressed batch, the range refers to the decompressed records. */
   readonly from: number;
   readonly to: number;
   readonly key: string | null;
@@ -168,15 +171,18 @@ export type SegmentOutputs = {
   };
   'segment.batches': {
     readonly batches: readonly BatchView[];
-    /** Null at the end of the file. */
+    /** The file position of the next batch. Null at the end of the file, or if the next batch is unreadable. */
     readonly nextPosition: number | null;
-    /** Describes trailing bytes after the last complete batch, or why reading stopped. */
+    /** Why the bytes after the last listed batch could not be read as a batch, or null. */
     readonly problem: string | null;
   };
   'segment.indexes': {
     readonly entries: readonly IndexEntryView[];
     readonly timeEntries: readonly TimeIndexEntryView[];
-    /** Total entry counts. The lists are sampled evenly down to at most `indexEntriesShownMax` entries. */
+    /**
+     * The total number of entries in each index. The lists above hold an evenly spaced sample of at most
+     * `indexEntriesShownMax` entries.
+     */
     readonly entryCount: number;
     readonly timeEntryCount: number;
   };

@@ -22,7 +22,7 @@ export const topicInputs = {
   'topic.addPartitions': v.object({
     topic,
     count: v.pipe(v.number(), v.integer()),
-    /** The broker ids of each new partition. By default, the controller places them. */
+    /** The replica assignment (broker ids) of each new partition. By default, the controller chooses it. */
     assignment: v.optional(v.array(v.array(v.number()))),
     validateOnly: v.boolean(),
   }),
@@ -62,7 +62,7 @@ export type UncleanElectionPrediction = {
   readonly partition: number;
   /** The broker that would become leader, or null if no replica is alive. */
   readonly brokerId: number | null;
-  /** That broker's log end offset, or null if it did not report one. */
+  /** The log end offset of the broker that would become leader, or null if it did not report one. */
   readonly logEndOffset: number | null;
   /** The high watermark when the partition last had a leader, or null if Highwater never observed it. */
   readonly lastEndOffset: number | null;
@@ -84,7 +84,7 @@ export type TopicOutputs = {
   'topic.electLeaders': { readonly results: readonly PartitionResult[] };
   'topic.electionLosses': { readonly losses: readonly UncleanElectionPrediction[] };
   'topic.offsetsAt': {
-    /** The offset is −1 if every record is older. */
+    /** A partition's offset is −1 if all its records are older than the requested time. */
     readonly offsets: readonly { readonly partition: number; readonly offset: number; readonly timestamp: number }[];
   };
   'topic.deleteRecords': {

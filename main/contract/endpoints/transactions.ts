@@ -74,8 +74,8 @@ export type HangingTransaction = {
   readonly firstOffset: number;
   readonly lastWallMs: number;
   /**
-   * Why a coordinator might still complete this transaction. Null if no coordinator knows the transaction, and only
-   * then may it be aborted.
+   * Null if the transaction is confirmed to be hanging and may be aborted. Otherwise, the reason why it might still be
+   * running, such as a coordinator that could not be queried.
    */
   readonly doubt: string | null;
 };

@@ -1,4 +1,5 @@
-// Endpoints of the Workspaces screen. They address the app instead of one cluster.
+// Endpoints that manage workspaces, which are the app's local clusters and its connections to external clusters. The
+// app serves them, not an individual cluster.
 
 import * as v from 'valibot';
 import type { ConnectCheck } from '../connect-views.ts';
@@ -118,8 +119,8 @@ export const workspaceInputs = {
   'workspaces.reset': v.object({ id }),
   'workspaces.delete': v.object({ id }),
   /**
-   * Exports a workspace file. Secrets are included only if `withSecrets` is set, because they let anyone who has the
-   * file log in.
+   * Exports a workspace file. Secrets are left out unless `withSecrets` is set, because anyone who has the file could
+   * log in with them.
    */
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
@@ -131,7 +132,10 @@ export const workspaceInputs = {
   'workspaces.dataSize': v.object({ id }),
   /** Validates broker configs as Kafka would. */
   'workspaces.checkConfigs': v.object({ configs }),
-  /** Starts a test of unsaved connection settings. Omitted secrets are taken from the workspace `id`. */
+  /**
+   * Starts a test of unsaved connection settings. Secrets that the request omits are taken from the saved workspace
+   * with this `id`.
+   */
   'workspaces.testConnection': v.object({
     id: v.nullable(id),
     settings: externalSchema,
@@ -148,7 +152,10 @@ export const workspaceInputs = {
     password: v.nullable(v.pipe(v.string(), v.maxLength(4096))),
     keyPassword: v.nullable(v.pipe(v.string(), v.maxLength(4096))),
   }),
-  /** Responds as soon as the test has more than `seen` steps or has finished. */
+  /**
+   * Long-polls for the progress of a connection test. `seen` is the number of steps that the client already has.
+   * Responds when there is a new step, when the test ends, or after five seconds.
+   */
   'workspaces.testProgress': v.object({ testId: v.string(), seen: integerBetween(0, 10_000) }),
 } as const;
 

@@ -1,4 +1,4 @@
-// Converts a cluster's shape into the input of the outage prediction.
+// Converts a ClusterShape (a cluster's brokers, topics and groups) into the input of the outage prediction.
 
 import type { ClusterShape, ShapeGroup } from '../cluster-shape.ts';
 import type { OutageCluster, OutageGroup } from './outage-cluster.ts';
@@ -7,8 +7,8 @@ export function toOutageCluster(shape: ClusterShape): OutageCluster {
   const partitionsByTopic = new Map(
     shape.topics.map(({ name, partitions }) => [name, partitions.map(({ partition }) => ({ topic: name, partition }))]),
   );
-  // A group with members reads every partition of its subscription, and no longer depends on the other topics for which
-  // it has offsets. A group without members may still be in use by consumers that assign their own partitions.
+  // A group with members depends only on the topics that it subscribes to. For a group without members, use the
+  // partitions with committed offsets, because consumers with manual assignment may still read them.
   const partitionsOf = ({ subscribedTopics, offsets }: ShapeGroup): OutageGroup['partitions'] =>
     subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
   const unreachableBrokers = shape.brokers.filter(({ isUnreachable }) => isUnreachable === true).map(({ id }) => id);

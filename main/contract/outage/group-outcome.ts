@@ -16,8 +16,9 @@ export type TopicOutcome = {
 export type StoppedGroup = {
   readonly groupId: string;
   /**
+   * Why the group stops:
    * - `coordinator`: the group's partition of `__consumer_offsets` accepts no writes, so the group cannot commit and no
-   *   member can join.
+   * member can join.
    * - `share-state`: a partition of `__share_group_state` that the share group uses accepts no writes.
    * - `offline-partitions`: partitions that the group reads are offline. The group still reads its other partitions.
    */
@@ -56,7 +57,10 @@ export function predictGroup(group: OutageGroup, topics: ReadonlyMap<string, Top
   return isUnknown ? 'unknown' : isStarved ? 'starved' : 'running';
 }
 
-/** Finds the partition of an internal topic that stores a key. Returns null if the topic could not be read. */
+/**
+ * Finds the partition of an internal topic that stores a key. Returns null if the topic is missing or has no
+ * partitions.
+ */
 function findCoordinator(
   internal: TopicOutcome | undefined,
   key: string,
@@ -67,7 +71,10 @@ function findCoordinator(
   return { name: `${internal.topic.name}-${partition}`, isWritable: outcome === undefined || acceptsWrites(outcome) };
 }
 
-/** Whether a share group can store its delivery state for one partition that it reads, or null if that is unknown. */
+/**
+ * Checks whether a share group can store its delivery state for a partition. Returns true if it can, the name of the
+ * unwritable state partition if it cannot, and null if this is unknown.
+ */
 function storesShareState(
   shareState: TopicOutcome | undefined,
   groupId: string,

@@ -1,10 +1,10 @@
-// The facts about a cluster that an outage prediction needs. Null always means that a fact could not be read, and the
-// prediction then reports every result that depends on it as unknown.
+// The facts about a cluster that an outage prediction needs. Except in `rack`, null means that a fact could not be
+// read.
 
 export type OutageBroker = {
   readonly id: number;
   readonly rack: string | null;
-  /** False if the broker may have a rack although `rack` is null. */
+  /** False if the broker's rack could not be read. A null `rack` then does not prove that it has none. */
   readonly isRackKnown?: boolean;
   /** False if the broker is already down or fenced. */
   readonly isUp: boolean;
@@ -46,7 +46,10 @@ export type OutageTopic = {
 export type OutageGroup = {
   readonly groupId: string;
   readonly isShareGroup?: boolean;
-  /** The partitions that are assigned to the group's members or for which it has committed offsets. */
+  /**
+   * The partitions that the group reads: those of its subscribed topics or, without a subscription, those with
+   * committed offsets.
+   */
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[] | null;
 };
 
@@ -60,6 +63,6 @@ export type OutageCluster = {
   /** All topics, including the internal ones. */
   readonly topics: readonly OutageTopic[];
   readonly groups: readonly OutageGroup[];
-  /** Names the lists above from which some or all entries are missing, because they could not be read. */
+  /** Lists `topics` or `groups` if some or all of them could not be read. */
   readonly incomplete?: readonly ('topics' | 'groups')[];
 };

@@ -1,4 +1,4 @@
-// Predicts the outage of each broker and each rack in turn, and so determines which of them are safe to restart now.
+// Predicts the outage of each broker and each rack in turn, to determine which of them are safe to restart now.
 
 import type { OutageCluster } from './outage-cluster.ts';
 import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
@@ -14,16 +14,16 @@ export type OutageTableRow = {
   readonly offline: number;
   readonly writesRefused: number;
   readonly uncleanElections: number;
-  /** Null if no group is known to stop, but some groups could not be read or predicted. */
+  /** The number of groups that stop. It is null instead of 0 if some groups could not be read or predicted. */
   readonly groupsStopped: number | null;
   /**
-   * The number of partitions that have a replica on the broker or rack and that are already offline or below
-   * `min.insync.replicas`. They may need that replica to recover, so stopping it is not safe.
+   * The number of already unwritable partitions that have a replica on this broker or rack. Stopping that replica could
+   * delay their recovery, so it is not safe.
    */
   readonly recoveriesDelayed: number;
-  /** The number of partitions with a replica on the target whose outcome is unknown. */
+  /** The number of partitions on this broker or rack whose outcome could not be predicted. */
   readonly unknownPartitions: number;
-  /** The other brokers that did not respond although they are listed as live. Omitted if there are none. */
+  /** The brokers outside this outage that are listed as live but did not respond. Omitted if there are none. */
   readonly unreachableBrokers?: readonly number[];
 };
 
@@ -47,7 +47,7 @@ export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
     let unknownPartitions = 0;
     const after = predictEffects(cluster, conditions, (partition, outcome) => {
       if (acceptsWrites(outcome) === true) return;
-      // A partition does not yet depend on a replica that a reassignment is still copying.
+      // Ignore a replica that a reassignment is still copying, because the partition does not depend on it yet.
       const dependsOn = (id: number): boolean =>
         partition.inSyncReplicas.includes(id) ||
         (partition.replicas.includes(id) && !partition.addingReplicas?.includes(id));

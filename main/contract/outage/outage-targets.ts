@@ -1,5 +1,4 @@
-// The brokers and racks that an outage takes down, and their text form (`broker:2`, `rack:a`), which the command line
-// and the page's address share.
+// The brokers and racks that an outage takes down. The command line and page URLs write them as `broker:2` or `rack:a`.
 
 import type { OutageBroker } from './outage-cluster.ts';
 
@@ -17,8 +16,8 @@ export function parseOutageTarget(text: string): OutageTarget | null {
 }
 
 /**
- * Returns the ids of the target's brokers. An empty list means that the cluster has no such broker or rack, which the
- * caller must report, because the prediction for a misspelled target would look harmless.
+ * Returns the ids of the target's brokers, or an empty list if there is no such broker or rack. The caller must report
+ * an empty list as an error. Otherwise the outage of a misspelled target would look harmless.
  */
 export function brokersOfTarget(brokers: readonly OutageBroker[], target: OutageTarget): number[] {
   return brokers

@@ -20,7 +20,9 @@ export type PartitionOutcome =
   | (Leadership & { readonly state: 'available' })
   /** The leader rejects acks=all with NOT_ENOUGH_REPLICAS, and consumers do not see records written with acks=1. */
   | (Leadership & { readonly state: 'below-minimum' })
-  /** A lost replica cannot be removed from the ISR without a controller, so acks=all times out. */
+  /**
+   * Writes with acks=all time out, because a lost replica stays in the ISR while there is no controller to remove it.
+   */
   | (Leadership & { readonly state: 'timing-out' })
   /**
    * The partition has a leader, but its `min.insync.replicas` could not be read, so it is unknown whether acks=all
@@ -44,7 +46,7 @@ export function predictPartition(
   conditions: OutageConditions,
 ): PartitionOutcome {
   const { lostBrokers, hasController, canReplicate } = conditions;
-  // Stopping brokers never gives a leader to a partition that has none.
+  // A partition that is already offline stays offline.
   if (partition.leader < 0) return { state: 'offline' };
   const survivors = partition.inSyncReplicas.filter((id) => !lostBrokers.has(id));
   let leader = partition.leader;
@@ -57,7 +59,8 @@ export function predictPartition(
   const inSyncReplicas =
     canReplicate === undefined ? survivors : survivors.filter((id) => id === leader || canReplicate(id, leader));
   if (hasController) return withLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
-  // The leader still counts the replicas of the frozen ISR, so it accepts a write and then waits for all of them.
+  // Without a controller, the ISR cannot shrink. The leader checks `min.insync.replicas` against the old ISR, and then
+  // waits for all of its replicas, including the lost ones.
   const frozen = withLeader(topic, partition, { leader, inSyncReplicas: partition.inSyncReplicas, isUnclean: false });
   if (inSyncReplicas.length === partition.inSyncReplicas.length) return frozen;
   return {
@@ -69,9 +72,9 @@ export function predictPartition(
 }
 
 /**
- * Elects a leader for a partition that has lost its whole ISR: an eligible leader replica if one is alive, and
- * otherwise any live replica if the topic allows unclean elections. The new leader is the only in-sync replica until
- * the others have caught up with it.
+ * Elects a leader for a partition that has lost its whole ISR. A live eligible leader replica (ELR) comes first.
+ * Failing that, any live replica is elected if the topic allows unclean elections. The new leader starts as the only
+ * in-sync replica.
  */
 function electOutsideIsr(
   topic: TopicSettings,
@@ -81,8 +84,8 @@ function electOutsideIsr(
   const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
   const [firstLive] = live;
   if (firstLive === undefined) return { state: 'offline' };
-  // If the ELR could not be read but the ISR had at least `min.insync.replicas` members, the ELR is known to be empty,
-  // because the controller clears it in that state.
+  // The controller clears the ELR whenever the ISR meets `min.insync.replicas`. For such a partition, an ELR that could
+  // not be read is therefore known to be empty.
   const eligible =
     partition.eligibleLeaderReplicas ?? (hasMinimum(topic, partition, partition.inSyncReplicas) === true ? [] : null);
   if (eligible === null) return { state: 'unknown', missing: 'eligible leader replicas' };

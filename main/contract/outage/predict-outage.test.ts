@@ -38,7 +38,7 @@ const rackA: OutageTarget[] = [{ kind: 'rack', name: 'a' }];
 const everywhere = { replicas: [1, 2, 3] };
 
 describe('partitions', () => {
-  it('uses each topic’s own minimum, capped at the number of replicas', () => {
+  it('applies each topic’s min.insync.replicas, capped at its replica count', () => {
     const topics = [
       topic('safe', 2, everywhere),
       topic('strict', 3, everywhere),
@@ -76,7 +76,7 @@ describe('partitions', () => {
     expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({ offline: ['t-1'], uncleanElections: ['t-0'] });
   });
 
-  it('reports an outcome as unknown only if it depends on a fact that could not be read', () => {
+  it('reports a partition as unknown only if its outcome depends on metadata that could not be read', () => {
     const unread = { ...everywhere, inSyncReplicas: [1], eligibleLeaderReplicas: null };
     const topics = [
       topic('minimum', null, everywhere, { replicas: [1] }, { replicas: [2, 3] }),
@@ -92,7 +92,7 @@ describe('partitions', () => {
 });
 
 describe('the quorum', () => {
-  it('freezes leaders and ISRs when it loses its majority', () => {
+  it('leaders and ISRs stay frozen when the quorum loses its majority', () => {
     const topics = [topic('t', 1, everywhere, { replicas: [3, 1] }, { replicas: [3, 4] })];
     expect(predictOutage(cluster(topics), brokers(1, 2))).toMatchObject({
       quorumLost: true,
@@ -102,7 +102,7 @@ describe('the quorum', () => {
     });
   });
 
-  it('counts only voters that have caught up', () => {
+  it('only voters that have caught up count towards the majority', () => {
     const withThird = (isCaughtUp: boolean | null) =>
       cluster([], { voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: id === 3 ? isCaughtUp : true })) });
     expect(predictOutage(withThird(false), brokers(1)).quorumLost).toBe(true);
@@ -110,7 +110,7 @@ describe('the quorum', () => {
     expect(predictOutage(withThird(false), brokers(3)).quorumLost).toBe(false);
   });
 
-  it('is unknown for a rack if the controllers are not brokers, and always if the voters could not be read', () => {
+  it('quorum loss is unknown for a rack outage with dedicated controllers, or if the voters could not be read', () => {
     const dedicated = cluster([], { voters: [101, 102, 103].map((id) => ({ id, isCaughtUp: true })) });
     expect(predictOutage(dedicated, brokers(1, 2)).quorumLost).toBe(false);
     expect(predictOutage(dedicated, rackA)).toMatchObject({
@@ -125,8 +125,8 @@ describe('groups and transactions', () => {
   const reader = (groupId: string, name: string) => ({ groupId, partitions: [{ topic: name, partition: 0 }] });
   const data = [topic('single', 1, { replicas: [1] }), topic('strict', 3, everywhere), topic('safe', 2, everywhere)];
 
-  it('stops a group through its coordinator partition or an offline partition that it reads', () => {
-    // The groups b, d and f belong to partition 0, and the group a belongs to partition 1.
+  it('a group stops if its __consumer_offsets partition is unwritable or a partition that it reads is offline', () => {
+    // The group ids b, d and f hash to partition 0 of `__consumer_offsets`, and the group id a hashes to partition 1.
     const offsets = topic('__consumer_offsets', 2, everywhere, { replicas: [2, 1] });
     const groups = [reader('a', 'safe'), reader('b', 'single'), reader('d', 'strict'), reader('f', 'safe')];
     expect(predictOutage(cluster([...data, offsets], { groups }), brokers(1))).toMatchObject({
@@ -139,7 +139,7 @@ describe('groups and transactions', () => {
     });
   });
 
-  it('stops a share group whose state partition accepts no writes', () => {
+  it('a share group stops if its __share_group_state partition is unwritable', () => {
     const index = coordinatorPartition(shareCoordinatorKey('queue', 'safe-id', 0), 2);
     const state = topic('__share_group_state', 1, ...[0, 1].map((each) => ({ replicas: [each === index ? 1 : 2] })));
     const groups = [{ ...reader('queue', 'safe'), isShareGroup: true }];
@@ -178,7 +178,7 @@ describe('the table of brokers and racks', () => {
   const verdicts = (of: OutageCluster) =>
     Object.fromEntries(predictEachOutage(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
 
-  it('marks a broker as unsafe if it is in an ISR of exactly the minimum size', () => {
+  it('marks a broker as unsafe to stop if it is in an ISR with exactly min.insync.replicas members', () => {
     expect(verdicts(cluster([topic('t', 2, { ...everywhere, inSyncReplicas: [1, 2] })]))).toEqual({
       'broker:1': 'unsafe',
       'broker:2': 'unsafe',
@@ -190,7 +190,7 @@ describe('the table of brokers and racks', () => {
     });
   });
 
-  it('marks a broker as unsafe if a partition below its minimum has a replica there, unless it is being added', () => {
+  it('marks a broker as unsafe to stop if it has an existing replica of a partition below min.insync.replicas', () => {
     const rows = predictEachOutage(
       cluster([topic('t', 2, { replicas: [1, 2, 4], inSyncReplicas: [1], addingReplicas: [4] })]),
     );
@@ -198,7 +198,7 @@ describe('the table of brokers and racks', () => {
     expect(rows.slice(2, 4).map(({ verdict }) => verdict)).toEqual(['safe', 'safe']);
   });
 
-  it('never marks a broker as safe if a setting or the quorum could not be read', () => {
+  it('reports unknown instead of safe if min.insync.replicas, the voters or the topics could not be read', () => {
     expect(verdicts(cluster([topic('t', null, everywhere)]))).toMatchObject({
       'broker:1': 'unknown',
       'broker:4': 'safe',
@@ -208,7 +208,7 @@ describe('the table of brokers and racks', () => {
   });
 });
 
-it('parses the text form of a target and rejects anything else', () => {
+it('parseOutageTarget accepts broker:ID and rack:NAME, and rejects anything else', () => {
   expect(['broker:2', 'rack:eu:1'].map(parseOutageTarget)).toEqual([...brokers(2), { kind: 'rack', name: 'eu:1' }]);
   expect(['2', 'broker:', 'broker:-1', 'broker:two', 'rack:'].map(parseOutageTarget)).toEqual(Array(5).fill(null));
 });

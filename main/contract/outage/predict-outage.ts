@@ -16,15 +16,15 @@ import {
 export type OutageEffects = {
   /** Partitions without a live leader. They can be neither read nor written. */
   readonly offline: readonly string[];
-  /** Partitions that have a leader, but on which writes with acks=all fail. No partition is also in `offline`. */
+  /** Partitions that have a leader, but on which writes with acks=all fail. */
   readonly writesRefused: readonly string[];
-  /** Partitions that elect a replica that was not in sync, which discards acknowledged records. */
+  /** Partitions that elect a replica that was not in sync, which can lose acknowledged records. */
   readonly uncleanElections: readonly string[];
-  /** The ids of the groups that cannot commit, or that read an offline partition. */
+  /** The ids of the groups that cannot commit their progress, or that read an offline partition. */
   readonly groupsStopped: readonly string[];
   /** The reason for each entry of `groupsStopped`, in the same order. */
   readonly groupCauses: readonly StoppedGroup[];
-  /** The ids of the groups that keep running, but see no new records in a partition of `writesRefused`. */
+  /** The ids of the groups that keep running, but get no new records from a partition because writes to it fail. */
   readonly groupsStarved: readonly string[];
   /**
    * The number of partitions of `__transaction_state` that accept no writes. Producers whose transactional id belongs
@@ -35,7 +35,9 @@ export type OutageEffects = {
   readonly leaderChanges: number;
   /** The number of partitions that keep a leader but lose an in-sync replica. */
   readonly isrShrinks: number;
-  /** The partitions and groups whose outcome depends on facts that could not be read, with a sentence for each fact. */
+  /**
+   * The partitions and groups whose outcome cannot be predicted. `reasons` describes the data that could not be read.
+   */
   readonly unknown: {
     readonly partitions: readonly string[];
     readonly groups: readonly string[];
@@ -87,7 +89,7 @@ export function resolveOutage(
   readonly quorum: QuorumOutcome;
   readonly conditions: OutageConditions;
 } {
-  // A broker target may also name a voter that is not a broker.
+  // Use a broker target's id without looking it up, because it may be the id of a dedicated controller.
   const stopped = new Set(
     targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : brokersOfTarget(cluster.brokers, target))),
   );
@@ -117,9 +119,10 @@ function predictQuorum(
   const isMajority = (count: number): boolean => count > voters.length / 2;
   const possible = voters.filter(({ id, isCaughtUp }) => !stopped.has(id) && isCaughtUp !== false);
   if (!isMajority(possible.length)) return { isLost: true };
-  // A voter that has just died is still reported as caught up.
+  // Do not count unreachable voters, because DescribeQuorum still reports a voter that has just died as caught up.
   const caughtUp = possible.filter(({ id, isCaughtUp }) => isCaughtUp === true && !unreachableBrokers.includes(id));
-  // DescribeQuorum reports no racks, so a controller that is not also a broker may be in any rack.
+  // A rack outage may take down any voter whose rack is unknown. That includes dedicated controllers, because
+  // DescribeQuorum reports no racks.
   const placed = new Set(brokers.filter(({ isRackKnown }) => isRackKnown !== false).map(({ id }) => id));
   const certain = losesRack ? caughtUp.filter(({ id }) => placed.has(id)) : caughtUp;
   if (isMajority(certain.length)) return { isLost: false };
