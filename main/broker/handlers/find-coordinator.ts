@@ -1,5 +1,5 @@
-// FindCoordinator, versions 0 to 6, with key types (KIP-98), batched keys (KIP-699) and share groups (KIP-932).
-// Triggers creation of the internal topic if it is missing.
+// FindCoordinator, versions 0 to 6, with key types (KIP-98), batched keys (KIP-699) and share groups (KIP-932). If the
+// coordinator's internal topic does not exist yet, the handler starts creating it.
 
 import { offsetsTopic } from '../coordinators/group/group-coordinator.ts';
 import { shareStateTopic } from '../coordinators/share/share-coordinator.ts';
@@ -18,7 +18,7 @@ export type FindCoordinatorDependencies = {
   readonly transactionPartition: (transactionalId: string) => number;
   /** Maps a share partition key to its partition of `__share_group_state`. */
   readonly sharePartition: (key: string) => number;
-  /** Starts creating the topic in the background. */
+  /** Starts creating a coordinator's internal topic, such as `__consumer_offsets`, in the background. */
   readonly ensureInternalTopic: (name: string) => void;
 };
 
@@ -55,13 +55,13 @@ export function createFindCoordinatorHandler(
     const keyType = apiVersion < keyTypesFrom ? groupKey : request.keyType;
     if (apiVersion < severalKeysFrom) {
       const found = find(dependencies, keyType, request.key, context);
-      // In the single-key response format, Kafka always sets an error message, even for NONE.
+      // Before version 4, Kafka always sets an error message, even for NONE.
       return { ...found, errorMessage: messages.get(found.errorCode) ?? errorName(found.errorCode) };
     }
     const coordinators = request.coordinatorKeys.map((key) => {
       const found = find(dependencies, keyType, key, context);
-      // In the batched response format, INVALID_REQUEST comes with an error message, except when it is caused by a
-      // malformed share partition key.
+      // From version 4 on, only an unknown key type gets an error message. A rejected share partition key gets
+      // INVALID_REQUEST without one.
       const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });

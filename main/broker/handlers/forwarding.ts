@@ -1,6 +1,5 @@
-// Forwards administrative requests (topics, partitions, elections, reassignments, configs, features and others) to the
-// active controller, in every version that Kafka 4.3.1 serves on the client listener. All validation happens on the
-// controller.
+// Forwards administrative requests, such as CreateTopics and ElectLeaders, to the active controller, which validates
+// and executes them. Every API version that Kafka 4.3.1 serves on the client listener is supported.
 
 import { present } from '../../core/assert.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';

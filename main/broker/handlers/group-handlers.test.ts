@@ -139,7 +139,7 @@ describe('FindCoordinator', () => {
     ]);
   });
 
-  it('creates the transaction state topic, and rejects unsupported key types', async () => {
+  it('creates the transaction state topic if it is missing, and rejects unsupported key types', async () => {
     const handlers = await create();
     const code = async (version: number, keyType: number): Promise<number | undefined> =>
       (await handlers.ask(findCoordinatorApi, version, { keyType, coordinatorKeys: ['x'] })).coordinators[0]?.errorCode;
@@ -158,7 +158,7 @@ describe('FindCoordinator', () => {
 });
 
 describe('OffsetCommit and OffsetFetch', () => {
-  it('treat topic names and topic ids as equivalent', async () => {
+  it('OffsetFetch by topic id returns offsets committed by topic name or by topic id', async () => {
     const handlers = await create();
     const named = await handlers.ask(offsetCommitApi, 9, {
       groupId: 'group',
@@ -228,7 +228,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     ]);
   });
 
-  it('return coordinator errors per partition in OffsetFetch version 1, and per group in later versions', async () => {
+  it('OffsetFetch returns coordinator errors per partition in version 1, and per group in later versions', async () => {
     const handlers = await create();
     handlers.harness.resign();
     const topics = [{ name: 'orders', partitionIndexes: [0] }];
@@ -270,7 +270,7 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
   const protocols = [{ name: 'range', metadata: Buffer.from('?') }];
   const join = { groupId: 'group', sessionTimeoutMs: 10_000, protocolType: 'consumer', protocols };
 
-  it('version 0 uses the session timeout as the rebalance timeout', async () => {
+  it('JoinGroup version 0 uses the session timeout as the rebalance timeout', async () => {
     const handlers = await create();
     const joined = await handlers.ask(joinGroupApi, 0, join);
     expect(joined).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' });
@@ -313,7 +313,7 @@ describe('consumer groups (KIP-848)', () => {
     topicPartitions: [],
   };
 
-  it('are rejected if only the classic protocol is enabled', async () => {
+  it('ConsumerGroupHeartbeat and ConsumerGroupDescribe are rejected if only the classic protocol is enabled', async () => {
     const handlers = await create();
     handlers.groupProtocols = ['classic'];
     expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({
@@ -324,7 +324,7 @@ describe('consumer groups (KIP-848)', () => {
     });
   });
 
-  it('validate the member of an OffsetFetch even if it requests no topics', async () => {
+  it('OffsetFetch validates the member id even if the request lists no topics', async () => {
     const handlers = await create();
     expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({ errorCode: ErrorCode.NONE });
     const sendRequest = async (memberId: string) => {
@@ -337,7 +337,7 @@ describe('consumer groups (KIP-848)', () => {
     expect(await sendRequest('')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('reject a classic member with a different protocol type, without assigning a member id', async () => {
+  it('JoinGroup with protocol type connect is rejected by a consumer group, and returns no member id', async () => {
     const handlers = await create();
     await handlers.ask(consumerGroupHeartbeatApi, 1, joining);
     const refused = await handlers.ask(joinGroupApi, 9, {

@@ -29,8 +29,8 @@ export function createInitProducerIdHandler({
       return { ...result, errorCode: fencedErrorForVersion(result.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
-    // No producer id is available. Clients retry COORDINATOR_LOAD_IN_PROGRESS, and the controller may have allocated a
-    // block by then.
+    // No producer id is available. Return a retriable error, because the controller may have allocated a block of ids
+    // by the client's next attempt.
     if (freshId === null) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return { errorCode: ErrorCode.NONE, producerId: freshId, producerEpoch: 0 };
   };

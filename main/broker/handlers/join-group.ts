@@ -26,7 +26,8 @@ export function createJoinGroupHandler({
 }
 
 function complete(response: Writable<JoinGroupResponse>, apiVersion: number): Writable<JoinGroupResponse> {
-  // Error responses have no protocol name.
+  // An error response has no protocol name. Send null, or an empty string in the versions where the field is not
+  // nullable.
   const { protocolName = null } = response;
   return { ...response, protocolName: apiVersion < nullableProtocolNameFrom ? (protocolName ?? '') : protocolName };
 }

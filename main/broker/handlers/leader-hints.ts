@@ -1,4 +1,5 @@
-// Leader hints (KIP-951), which accompany NOT_LEADER_OR_FOLLOWER and name the current leader and its endpoint.
+// Leader hints (KIP-951), which give a client the current leader and its endpoint when a request fails with
+// NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH.
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import type { ClusterMetadata } from '../replication/contract.ts';
@@ -18,7 +19,10 @@ export class LeaderHints {
   private readonly listenerName: string;
   private readonly endpoints = new Map<number, NodeEndpoint>();
 
-  /** `listenerName` selects the endpoints in the hints. Pass the listener that the client connected to. */
+  /**
+   * `listenerName` is the listener that the client connected to. The hints give each leader's endpoint on that
+   * listener.
+   */
   constructor(replicas: ReplicaManager, listenerName: string) {
     this.replicas = replicas;
     this.listenerName = listenerName;

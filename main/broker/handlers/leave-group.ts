@@ -22,8 +22,8 @@ export function createLeaveGroupHandler({
 }
 
 /**
- * Converts a LeaveGroup response to the format before version 3, in which the only member's error is the top-level
- * error.
+ * Converts a LeaveGroup response to the single-member format of versions 0 to 2, which reports the member's error as
+ * the top-level error.
  */
 function ofOneMember({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
   const isSuccess = errorCode === undefined || errorCode === ErrorCode.NONE;

@@ -35,8 +35,8 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
 ]);
 
 /**
- * The replica id that consumers send in ListOffsets. The next constant is the id of the legacy debugging consumer,
- * which may query any replica.
+ * The `replicaId` values of an ordinary consumer (-1) and of the legacy debugging consumer (-2), which may also query
+ * followers.
  */
 const consumerId = -1;
 const debuggingConsumerId = -2;
@@ -68,8 +68,8 @@ export function createListOffsetsHandler(
         const { partitionIndex } = question;
         const key = `${name}\0${partitionIndex}`;
         const isDuplicate = (requested.get(key) ?? 0) > 1;
-        // A partition that the request lists more than once gets only one result. A count of 0 means that this result
-        // was already added.
+        // A partition that is listed more than once gets a single INVALID_REQUEST result. Its count is then set to 0,
+        // so that the later occurrences are skipped.
         if (requested.get(key) === 0) return [];
         if (isDuplicate) requested.set(key, 0);
         const result = isDuplicate
@@ -85,7 +85,7 @@ export function createListOffsetsHandler(
     try {
       return listOffsets(context, request);
     } catch (error) {
-      // A timestamp search may decompress a batch, and codecs are loaded on first use.
+      // A search by timestamp may need a compression codec that is not loaded yet. Load the codec and retry.
       if (!(error instanceof CodecNotLoaded)) throw error;
       return prepareCompression(error.codec).then(() => listOffsets(context, request));
     }
@@ -138,11 +138,12 @@ function search(
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
-  // A new leader's high watermark may be lower than an offset that the previous leader already returned to clients,
-  // until it reaches the start of the new leader epoch (KIP-207).
+  // A new leader's high watermark may be below offsets that the previous leader has already returned to clients. To
+  // keep offsets from going backwards, lookups fail until the high watermark reaches the start of the new epoch
+  // (KIP-207).
   //
-  // Use the high watermark for this check even with read_committed, because an open transaction can hold back the last
-  // stable offset indefinitely.
+  // Compare the high watermark even for read_committed, because an open transaction can hold back the last stable
+  // offset indefinitely.
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {

@@ -191,11 +191,14 @@ describe('Metadata', () => {
     });
   });
 
-  it.each(Array.from({ length: 14 }, (_, version) => version))('encodes all topics in version %i', (version) => {
-    const { topics } = handler()(version, version === 0 ? [] : null);
-    expect(topics).toHaveLength(2);
-    expect(topics[1]?.isInternal).toBe(version >= 1);
-  });
+  it.each(Array.from({ length: 14 }, (_, version) => version))(
+    'returns all topics in a valid version %i response',
+    (version) => {
+      const { topics } = handler()(version, version === 0 ? [] : null);
+      expect(topics).toHaveLength(2);
+      expect(topics[1]?.isInternal).toBe(version >= 1);
+    },
+  );
 });
 
 describe('DescribeTopicPartitions', () => {

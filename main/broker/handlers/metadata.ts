@@ -1,8 +1,8 @@
 // Metadata, versions 0 to 13. Implements offline replicas (KIP-112), leader epochs (KIP-320) and topic ids (KIP-516).
-// The rebootstrap error field (KIP-1102) is never set.
+// The handler never returns REBOOTSTRAP_REQUIRED (KIP-1102).
 //
-// As always with KRaft, the controller id in the response names a broker, and any broker forwards requests to the
-// active controller.
+// As in Kafka's KRaft mode, the controller id in the response can name any live broker, because every broker forwards
+// administrative requests to the active controller.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

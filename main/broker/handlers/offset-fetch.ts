@@ -74,7 +74,7 @@ async function fetchById(
 ): Promise<GroupResponse> {
   if (requested === null) {
     const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: null }, requireStable);
-    // This OffsetFetch version identifies topics only by id, so omit the offsets of topics whose id is unknown.
+    // From version 10 on, the response identifies topics only by id, so omit the offsets of topics whose id is unknown.
     const named = fetched.topics.flatMap((topic) => {
       const topicId = topic.topicId === zeroUuid ? image().topics.byName.get(topic.name)?.id : topic.topicId;
       return topicId === undefined ? [] : [{ ...topic, topicId }];

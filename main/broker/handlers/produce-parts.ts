@@ -1,4 +1,5 @@
-// Splits a Produce request by partition, into either the records to append or the error that prevents the append.
+// Splits a Produce request by partition. Each partition gets either the records to append or the error that prevents
+// the append.
 
 import { assert } from '../../core/assert.ts';
 import { toTopicId, zeroTopicId } from '../../core/ids.ts';
@@ -32,7 +33,7 @@ export function splitProduceRequest(
   const refusal = requestError(request);
   const topics: TopicAppends[] = [];
   for (const { name, topicId, partitionData } of request.topicData) {
-    // Kafka builds its response from the partitions, so a topic without partitions is omitted.
+    // As in Kafka, omit a topic without partitions from the response.
     if (partitionData.length === 0) continue;
     const parts: PartitionAppend[] = [];
     topics.push({ name, topicId, parts });
@@ -73,8 +74,7 @@ function requestError(request: ProduceRequest): RequestError | null {
       if (records.length < recordBatchOverheadBytes) continue;
       const batch = new RecordBatch(records);
       if (batch.magic < 2 || !batch.isTransactional) continue;
-      // Kafka authorizes the transactional id whenever a request contains a transactional batch, so it reports a
-      // missing transactional id as an authorization failure.
+      // Like Kafka, reject a transactional batch without a transactional id as an authorization failure.
       if (request.transactionalId === null) {
         return { errorCode: ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, errorMessage: null };
       }
@@ -84,16 +84,16 @@ function requestError(request: ProduceRequest): RequestError | null {
 }
 
 /**
- * Returns the error for an invalid `acks` value. It is checked last, because errors in the partition or the records
- * take precedence.
+ * Returns INVALID_REQUIRED_ACKS unless `acks` is -1, 0 or 1. The caller checks this last, because errors in the
+ * partition or the records take precedence.
  */
 function acksError(acks: number): number | null {
   return acks === -1 || acks === 0 || acks === 1 ? null : ErrorCode.INVALID_REQUIRED_ACKS;
 }
 
 /**
- * Returns an error if the first batch has an invalid length or magic byte. Kafka hits this error while scanning the
- * request for transactional batches, so the error applies to every partition of the request.
+ * Returns an error if the first batch has an invalid length or magic byte. As in Kafka, this error fails every
+ * partition of the request, not only the one with the malformed batch.
  */
 function firstBatchError(records: Buffer): RequestError | null {
   try {

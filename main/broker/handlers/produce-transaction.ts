@@ -15,15 +15,16 @@ import {
 import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
- * The first Produce version whose clients understand TRANSACTION_ABORTABLE. From version 12 on, the broker also adds
- * partitions to the transaction on the client's behalf.
+ * The first Produce version that supports TRANSACTION_ABORTABLE (11), and the first in which the broker adds partitions
+ * to the transaction on the client's behalf (12).
  */
 const abortableFrom = 11;
 const addsFrom = 12;
 
 /**
- * Verifies the transaction of each transactional append in a Produce request. A verified append gets a verification
- * guard, and any other gets an error. Returns a promise only if the verification has to wait.
+ * Checks that each partition with a transactional batch in a Produce request belongs to the producer's transaction.
+ * Updates `topics` in place, setting an error on the partitions that fail the check. Returns a promise if it must wait
+ * for the transaction coordinator.
  */
 export function verifyTransaction(
   verification: TransactionVerification,

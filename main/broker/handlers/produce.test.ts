@@ -81,7 +81,7 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test('appends a request with hundreds of partitions before the next request on the same connection', async () => {
+  test("finishes appending a request with hundreds of partitions before it starts the connection's next request", async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic(900);
     // Node 1 leads every third partition.
@@ -186,7 +186,8 @@ describe('Produce', () => {
       { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader: { leaderId: 2, leaderEpoch: 1 } },
     ]);
     expect(response.nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9002 }]);
-    // Versions without leader hint fields must get a plain error, not a closed connection.
+    // Produce versions before 10 have no fields for the current leader. They must still get the error, not a closed
+    // connection.
     for (const version of [3, 9]) {
       const old = await rowOf(cluster, request(buildTestBatch(['a'])), version);
       expect(old).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });

@@ -38,8 +38,9 @@ type Response = Writable<ProduceResponse> | null;
 const leaderHintVersionMin = 10;
 
 /**
- * The number of partitions appended in one step. Larger requests may span several event-loop iterations. The first
- * append to a partition opens a file, so a thousand partitions at once would block other requests for about 200 ms.
+ * The number of partitions appended in one step. A larger request may yield to the event loop between steps. The first
+ * append to a partition opens a file, so appending to a thousand partitions at once would block the broker for about
+ * 200 ms.
  */
 const partitionsPerStep = 16;
 const stepsPerIteration = 16;

@@ -36,7 +36,10 @@ export function createShareFetchHandler({
   };
 }
 
-/** Builds the check for which topics a share group member may read and acknowledge. */
+/**
+ * Builds a function that returns the error code for a share group member's access to a topic: an authorization failure,
+ * an error injected by a fault, or NONE.
+ */
 export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareAccessCheck {
   return (topic) =>
     access === null || access.topic(context, AclOperation.READ, topic)

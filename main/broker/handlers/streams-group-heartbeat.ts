@@ -78,8 +78,8 @@ function notCreatable(
 }
 
 /**
- * Adds the internal topics for which the member lacks CREATE permission to the response's MISSING_INTERNAL_TOPICS
- * status. No topic is created unless the member may create all of them.
+ * Adds the `refused` topics, which the member is not authorized to create, to the response's MISSING_INTERNAL_TOPICS
+ * status.
  */
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
@@ -91,7 +91,10 @@ function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly s
   return { ...response, status: hasStatus ? status : [...status, { statusCode, statusDetail: detail }] };
 }
 
-/** Starts creating the missing topics, and adds the errors of earlier attempts to the status. */
+/**
+ * Starts creating the missing internal topics. The errors of earlier attempts are added to the response's
+ * MISSING_INTERNAL_TOPICS status.
+ */
 function withFailures(
   { response, missingTopics }: StreamsHeartbeatOutcome,
   topics: Pick<StreamsTopicCreation, 'request'>,

@@ -1,5 +1,5 @@
-// Tests a topic that compresses batches which the producer sent uncompressed. It has its own file so that no earlier
-// test has loaded the codec.
+// Tests producing uncompressed batches to a topic with `compression.type=zstd`. The test has its own file, so that no
+// earlier test has loaded the zstd codec.
 
 import { expect, it, vi } from 'vitest';
 import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';

@@ -73,7 +73,7 @@ async function writeData(
       partitionLeaderEpoch: -1,
       timestampMs: clock.wallMs(),
     });
-    // If the partition is unavailable here for any reason, return UNKNOWN_TOPIC_OR_PARTITION, so that the transaction
+    // If this broker has no online replica of the partition, return UNKNOWN_TOPIC_OR_PARTITION, so that the transaction
     // coordinator looks up the leader again.
     return { partition: typeof found === 'number' ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : found, records };
   });

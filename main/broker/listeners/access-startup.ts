@@ -34,8 +34,8 @@ export function setUpAccessControl({
   if (access === null) return null;
   const superUsers = parseSuperUsers(settings);
   const { toControllers, toBrokers } = nodePrincipals;
-  // The principal that nodes use on the controller listener must be a super user. An ACL cannot grant that access,
-  // because a node learns the ACLs only by fetching the metadata log over that listener.
+  // The principal that nodes use on the controller listener must be a super user. An ACL would not work, because a node
+  // needs that listener to fetch the ACLs in the first place.
   if (!superUsers.has(toControllers)) {
     throw new StartupError(
       `super.users does not name ${toControllers}, the principal that the nodes use to connect to each other`,

@@ -35,8 +35,8 @@ export class AuthFailureReporter {
   }
 
   /**
-   * Logs an incoming connection that failed authentication. Pass `isForNodes` as true if the listener mainly serves
-   * other nodes, which also adds the failure to the journal.
+   * Logs an incoming connection that failed authentication. If `isForNodes` is true, the listener mainly serves other
+   * nodes, and the failure is also added to the journal.
    */
   incoming(listener: string, address: string, reason: string, isForNodes: boolean): void {
     if (!this.#shouldReport(`${listener} ${address} ${reason}`)) return;

@@ -1,5 +1,5 @@
-// Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers both put
-// their node id there, so faults that target clients can skip inter-broker connections.
+// Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers use client
+// ids like `broker-1-…` and `raft-client-1`. Faults that target clients use this to spare inter-broker connections.
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 

@@ -95,7 +95,7 @@ describe('parseJaasConfig', () => {
     expect(() => parseJaasConfig(text)).toThrow(message);
   });
 
-  it('reads back the users that `up --user` generates, including passwords with special characters', () => {
+  it('parses the JAAS config that `highwater up --user` generates, including passwords with special characters', () => {
     const broker = { id: 1, port: 1, controllerPort: 2, securedPort: 3, rack: null };
     const topology: Topology = {
       formatVersion: 1,

@@ -118,10 +118,7 @@ function isSecurityProtocol(text: string): text is SecurityProtocol {
   return text in securityProtocols;
 }
 
-/**
- * A source of broker settings, looked up by name. Depending on the caller, the values are only the static ones or also
- * include dynamic configs.
- */
+/** Looks up a broker setting by name. Returns null if the setting has no value. */
 export type SettingSource = { text(name: string): string | null };
 
 /** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */

@@ -21,7 +21,10 @@ export type NodeSecurityOptions = {
   readonly log: (text: string) => void;
 };
 
-/** The authentication and TLS that a listener's server uses to identify its clients. */
+/**
+ * The SASL and TLS configuration with which a listener accepts connections. A field is null if the listener does not
+ * use that protocol.
+ */
 export type ServerSecurity = {
   readonly authentication: ListenerAuthentication | null;
   readonly tls: ListenerTls | null;
@@ -68,8 +71,9 @@ export class NodeSecurity {
   }
 
   /**
-   * Returns the principal under which other nodes see this node when it authenticates with its TLS certificate. It
-   * assumes that all nodes use the same principal mapping rules.
+   * Returns the principal that other nodes see when this node connects without SASL. The principal is anonymous if the
+   * listener does not request client certificates. Otherwise it comes from this node's certificate, assuming that all
+   * nodes use the same mapping rules.
    */
   #nameByCertificate(listener: NodeListener): string {
     const server = this.stores.of(listener)?.server;

@@ -1,4 +1,4 @@
-// A node's request servers, one per listener. Their limits and TLS stores follow dynamic config changes.
+// The RPC servers of a node, one per listener. Dynamic config changes update their connection limits and TLS stores.
 
 import type { BrokerId } from '../../core/ids.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -66,7 +66,9 @@ export class NodeServers {
     return open(this.#options.runtime.clock, this.controller, 'controller');
   }
 
-  /** Opens the client listeners whose protocol matches. Throws StartupError if a port is in use. */
+  /**
+   * Opens the client listeners whose security protocol satisfies `isWanted`. Throws StartupError if a port is in use.
+   */
   async openForClients(isWanted: (protocol: SecurityProtocol) => boolean): Promise<void> {
     for (const listener of this.#options.listeners.clients) {
       const server = this.#serverOf(listener);
@@ -94,7 +96,10 @@ export class NodeServers {
     };
   }
 
-  /** Reloads the TLS stores whenever one of this broker's configs is written, even if its value is unchanged. */
+  /**
+   * Returns a metadata publisher that reloads the TLS stores whenever a dynamic config of this broker is written, even
+   * with an unchanged value.
+   */
   storesPublisher(): MetadataPublisher {
     const { nodeId, security } = this.#options;
     const own = { type: ConfigResourceType.BROKER, name: String(nodeId) };

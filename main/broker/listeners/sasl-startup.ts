@@ -84,8 +84,9 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
 }
 
 /**
- * Builds the SCRAM login for a delegation token, whose password is the token's HMAC. The salt is generated for each
- * login rather than stored. A stored salt would add no security, because the HMAC is as long as the derived keys.
+ * Builds the SCRAM credential for a login with a delegation token, or returns null if there is no such token. The
+ * password is the token's HMAC. Each login gets a fresh salt. Storing one would add no security, because the HMAC is
+ * already as long as the derived keys.
  */
 function tokenLogin(
   tokenId: string,
@@ -119,8 +120,9 @@ function plainUsers(settings: BrokerSettings, listener: ListenerAddress): Readon
 export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sasl.mechanism.controller.protocol';
 
 /**
- * Reads `username` and `password` from the listener's login module for the mechanism, as Kafka does. Throws
- * StartupError.
+ * Returns the SASL credentials with which this node logs in to other nodes. As in Kafka, they are the `username` and
+ * `password` options in the listener's JAAS config. Throws StartupError if they are missing or the mechanism is
+ * unusable.
  */
 export function readPeerCredentials(
   startup: Pick<SaslSetupOptions, 'settings' | 'listener'>,
@@ -162,7 +164,10 @@ function jaasSetting({ name }: ListenerAddress, mechanism: string): string {
   return `listener.name.${name.toLowerCase()}.${mechanism.toLowerCase()}.sasl.jaas.config`;
 }
 
-/** Returns the options of all login modules of one class. `advice` is shown if the JAAS setting is missing. */
+/**
+ * Returns the options of the `className` login modules in a listener's JAAS config. Throws a StartupError with `advice`
+ * if the config is missing.
+ */
 function loginOptions(
   settings: BrokerSettings,
   listener: ListenerAddress,

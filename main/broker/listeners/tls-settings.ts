@@ -179,8 +179,8 @@ function trustedOf(reader: ListenerSettingReader): string | null {
 }
 
 /**
- * Returns the type of the key store or trust store. The default is JKS, as in Kafka. As in Java, the types JKS and
- * PKCS12 each accept a file in either format.
+ * Returns the configured type of the key store or trust store, which defaults to JKS as in Kafka. JKS and PKCS12 are
+ * interchangeable, as in Java: either type can read both file formats.
  */
 function storeType(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): 'PEM' | 'PKCS12' | 'JKS' {
   const setting = `${store}.type`;
@@ -195,7 +195,10 @@ function storeType(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.t
 const versions: readonly TlsVersion[] = ['TLSv1.2', 'TLSv1.3'];
 /** Protocol names that Java recognizes but disables. They are disabled here too. */
 const oldVersions: readonly string[] = ['SSLv2Hello', 'SSLv3', 'TLSv1', 'TLSv1.1'];
-/** Valid SSLContext names for `ssl.protocol`. The enabled versions come from `ssl.enabled.protocols` instead. */
+/**
+ * The accepted values of `ssl.protocol`. The setting is only validated; `ssl.enabled.protocols` selects the TLS
+ * versions.
+ */
 const contextProtocols: readonly string[] = [...versions, ...oldVersions, 'TLS', 'SSL', 'SSLv2', 'Default'];
 
 function versionsOf(reader: ListenerSettingReader): Pick<TlsSettings, 'oldestVersion' | 'newestVersion'> {
@@ -219,7 +222,8 @@ function ciphersOf(reader: ListenerSettingReader): string[] | null {
 }
 
 /**
- * Converts a cipher suite name from the IANA form that Java uses. OpenSSL has its own names for suites before TLS 1.3.
+ * Converts a cipher suite name from Java's form to OpenSSL's, such as TLS_RSA_WITH_AES_128_GCM_SHA256 to
+ * AES128-GCM-SHA256. TLS 1.3 suites have the same name in both.
  */
 function openSslName(suite: string): string {
   const match = /^TLS_(\w+?)_WITH_(\w+)$/.exec(suite);

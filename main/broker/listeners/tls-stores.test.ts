@@ -25,7 +25,9 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 const log: string[] = [];
 
-/** OUTSIDE serves only clients. INSIDE is also the inter-broker listener. */
+/**
+ * Creates the TLS stores of a node with two TLS listeners: OUTSIDE for clients, and INSIDE for inter-broker traffic.
+ */
 function stores(own: Record<string, string> = {}): TlsStores {
   const settings = new BrokerSettings({
     'node.id': '1',

@@ -1,6 +1,6 @@
 // Holds the current keys, certificates and trusted CAs of every TLS listener. Dynamic broker configs (`kafka-configs`)
-// replace them at run time, and setting the same path again reloads a file that was overwritten. Like Kafka's
-// SslFactory, this validates a change before it is forwarded to the controller.
+// can replace them at run time, and setting the same path again reloads the file. As in Kafka, the broker validates
+// such a change before forwarding it to the controller.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
@@ -45,7 +45,10 @@ export class TlsStores {
     return this.#stores.get(listener) ?? null;
   }
 
-  /** Validates proposed dynamic configs. Returns Kafka's error message, or null if they are acceptable. */
+  /**
+   * Checks that the TLS listeners could use the proposed dynamic configs. Returns an error message, or null if they
+   * could.
+   */
   validate(changed: Changed): string | null {
     for (const [listener, before] of this.#stores) {
       const settings = this.#settingsWith(changed);
@@ -85,8 +88,8 @@ export class TlsStores {
   }
 
   /**
-   * Returns the broker's settings overlaid with the given dynamic configs. As in Kafka, only listener-prefixed dynamic
-   * configs are applied.
+   * Returns the broker's settings with the given dynamic configs applied. As in Kafka, only configs that start with
+   * `listener.name.` can change a TLS store.
    */
   #settingsWith(changed: Changed): SettingSource {
     const { settings } = this.#options;
@@ -113,8 +116,8 @@ export class TlsStores {
     }
     const { interBroker, controller } = this.#options.listeners;
     if (listener !== interBroker && listener !== controller) return null;
-    // Check that the old and new TLS stores trust each other. The other nodes are assumed to still use the old stores,
-    // so the old trust store must accept the new certificate, and the new trust store must accept the old certificate.
+    // The other nodes presumably still use the old stores. To stay connected to them, the old trust store must accept
+    // the new certificate, and the new trust store must accept the old certificate.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
     return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
   }

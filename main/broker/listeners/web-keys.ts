@@ -11,7 +11,7 @@ export type JwksOptions = {
   readonly disk: Disk;
   readonly network: Network;
   readonly url: URL;
-  /** The `sasl.oauthbearer.jwks.endpoint.*` refresh and retry settings. */
+  /** The `sasl.oauthbearer.jwks.endpoint.refresh.ms` setting. The two retry settings below have the same prefix. */
   readonly refreshMs: number;
   readonly retryBackoffMs: number;
   readonly retryBackoffMsMax: number;
@@ -33,8 +33,8 @@ export class JwksCache {
   #failureCount = 0;
 
   /**
-   * Throws DiskError or TokenRefused if a key file is unusable. An unreachable endpoint is retried in the background
-   * instead.
+   * Loads the keys. Throws DiskError or TokenRefused if a `file:` URL does not hold a valid key set. An HTTP endpoint
+   * is read in the background, and retried if it fails.
    */
   constructor(options: JwksOptions) {
     this.#options = options;
@@ -69,8 +69,7 @@ export class JwksCache {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Skip this scheduled refresh if another refresh has started in the meantime, because that refresh schedules the
-      // next one itself.
+      // Skip this refresh if an early refresh has run in the meantime. The early refresh schedules the next one itself.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

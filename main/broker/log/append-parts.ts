@@ -26,9 +26,8 @@ export function appendInParts(
 }
 
 /**
- * Returns the end position of the run of batches that begins at `start` and is appended in one call. An incomplete
- * batch at the end of the buffer stays in the last run, for append validation to handle. Throws RecordsError on
- * malformed bytes.
+ * Returns the end position of the part that begins at `start`. An incomplete batch at the end of the buffer is included
+ * in the last part, and is left to append validation. Throws RecordsError on malformed bytes.
  */
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;

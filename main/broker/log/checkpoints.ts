@@ -57,8 +57,8 @@ export function formatEpochCheckpoint(entries: readonly EpochEntry[]): string {
 }
 
 /**
- * Returns the topic id, or null if the file is missing. A malformed file throws, unless `mayBeTorn` is set, in which
- * case it counts as missing.
+ * Reads the topic id from partition.metadata, or returns null if the file is missing. A malformed file throws
+ * DamagedCheckpointError. With `mayBeTorn` (the file may be partially written), a malformed file returns null instead.
  */
 export function readPartitionMetadata(
   disk: Disk,

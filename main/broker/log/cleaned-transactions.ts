@@ -1,6 +1,6 @@
-// Tracks transactions during compaction, to decide which batches belong to aborted transactions and which transaction
-// markers have no data left. Batches must be passed in offset order. A marker must be kept as long as its transaction
-// has data in the log, because consumers need the marker to determine whether that data was committed. No I/O.
+// Tells compaction which transactional batches it may discard. Aborted data can always be discarded. A commit or abort
+// marker must stay as long as its transaction has data in the log, because consumers need the marker to know whether
+// that data was committed. Batches must be passed in offset order. No I/O.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -16,8 +16,8 @@ export class CompactionTransactionTracker {
   readonly #onKeptMarker: (transaction: AbortedTransaction) => void;
 
   /**
-   * Creates a tracker. `onKeptMarker` is called for each abort marker that must be kept because its transaction still
-   * has batches in the log. The caller must then also keep the transaction's entry in the transaction index.
+   * `onKeptMarker` is called for each abort marker that compaction must keep. The callback must copy the aborted
+   * transaction into the new segment's transaction index.
    */
   constructor(onKeptMarker: (transaction: AbortedTransaction) => void = () => undefined) {
     this.#onKeptMarker = onKeptMarker;
@@ -28,8 +28,8 @@ export class CompactionTransactionTracker {
   }
 
   /**
-   * Whether the batch's records may be discarded: they are aborted data, or the marker of a transaction with no data
-   * left.
+   * Whether compaction may discard the batch's records. True for aborted data, and for a marker whose transaction has
+   * no data left.
    */
   canDiscard(batch: RecordBatch): boolean {
     this.#beginUpTo(batch.lastOffset);

@@ -6,14 +6,17 @@ import type { LogConfig } from './log-config.ts';
 import type { Segment } from './segment.ts';
 
 export type CleaningRange = {
-  /** The offset at which the previous compaction pass ended. */
+  /** The first offset that has not been compacted: where the previous pass ended, or else the log start offset. */
   readonly firstDirtyOffset: Offset;
   /** Base offset of the first segment that may not be cleaned. */
   readonly firstUncleanableOffset: Offset;
   readonly cleanableBytes: number;
   /** Cleanable bytes divided by the sum of clean and cleanable bytes. */
   readonly dirtyRatio: number;
-  /** True if `max.compaction.lag.ms` has passed, so the log must be cleaned regardless of its dirty ratio. */
+  /**
+   * True if an uncompacted segment is older than `max.compaction.lag.ms`. The log must then be compacted regardless of
+   * its dirty ratio.
+   */
   readonly isOverdue: boolean;
 };
 
@@ -48,8 +51,7 @@ export function computeCleaningRange(
     minOffset(options.lastStableOffset, active.baseOffset),
     young?.baseOffset ?? active.baseOffset,
   );
-  // Compaction rewrites whole segments, so exclude the entire segment that contains the first offset that may not be
-  // cleaned.
+  // Compaction rewrites whole segments, so round the limit down to the base offset of its segment.
   const firstUncleanable = segments[floorIndex(segments, maxOffset(firstDirtyOffset, limit))] ?? active;
   const firstUncleanableOffset = firstUncleanable.baseOffset;
   const cleanableBytes = bytesOf(dirty.filter((segment) => segment.baseOffset < firstUncleanableOffset));

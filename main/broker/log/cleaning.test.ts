@@ -151,8 +151,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
         isDone = step.done === true;
-        // If the last compaction step before the crash started a sync, do not wait for that sync, so that the crash
-        // interrupts it.
+        // Wait for each sync except one started by the last step, which the crash should interrupt.
         if (step.value instanceof Promise && count + 1 < stopAfter) await world.settle(step.value);
       }
       log.abandon();

@@ -29,7 +29,7 @@ import type { Segment } from './segment.ts';
  */
 export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
 
-/** The bytes processed between two yields. */
+/** The approximate number of bytes that a compaction pass reads before it yields to the event loop. */
 const pieceBytes = 256 * 1024;
 
 /** The operations that compaction needs from a PartitionLog. */
@@ -38,10 +38,16 @@ export type CleanableLog = {
   readonly config: LogConfig;
   readonly nowMs: number;
   abortedTransactions(from: number, to: number): AbortedTransaction[];
-  /** The producer's epoch and last data offset (-1 if it has none). Null if the producer is unknown. */
+  /**
+   * Returns a producer's epoch and the offset of its last data record (-1 if it has none). Returns null if the producer
+   * is unknown.
+   */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null;
   createCleaned(baseOffset: Offset): Segment;
-  /** Replaces `sources` with `cleaned` immediately. Resolves once the swap would survive a power loss. */
+  /**
+   * Replaces the `sources` segments with the `cleaned` segment. The swap takes effect at once, and the promise resolves
+   * when it is durable.
+   */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void>;
   /** True if the log was closed or batches were removed since the pass began. */
   isStale(): boolean;
@@ -97,8 +103,7 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
       if (isFull) return;
       yield piece.end - piece.start;
     }
-    // Extend the offset map's range to just before the next segment. The range then also covers any offset gap between
-    // this segment's last batch and the next segment.
+    // The map now covers this whole segment, including any offset gap between its last batch and the next segment.
     map.latestOffset = Math.max(map.latestOffset, (dirty[index + 1]?.baseOffset ?? end) - 1);
   }
 }
@@ -190,7 +195,7 @@ class CleanerFilter implements RecordFilter {
     if (this.#discardsRecords) return false;
     if (batch.isControl || record.offset > this.#cleaning.map.latestOffset) return true;
     const key = record.key();
-    // Drop superseded records. Also drop records without a key, which a compacted topic rejects on append.
+    // Drop superseded records, and records without a key, which are invalid in a compacted topic.
     if (key === null || record.offset < this.#cleaning.map.get(key)) return false;
     if (record.valueLength >= 0) return true;
     const horizonMs = batch.deleteHorizonMs;

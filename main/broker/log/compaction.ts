@@ -25,7 +25,7 @@ export type RecordFilter = {
 };
 
 export type FilteredBatch = {
-  /** The original bytes if nothing changed, or null if the batch is removed. */
+  /** The rewritten batch. Holds the original bytes if nothing changed, and null if the batch is removed. */
   readonly bytes: Buffer | null;
   readonly recordsRead: number;
   readonly recordsKept: number;

@@ -1,5 +1,5 @@
-// Tests deferred file writes, which cover a new log's index files and `leader-epoch-checkpoint`. The checkpoint must
-// still be written before the recovery point passes a new epoch.
+// Tests the deferred writes of a new log's index files and of `leader-epoch-checkpoint`. Although deferred, an epoch
+// must be in the checkpoint before the recovery point passes its first record.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -27,7 +27,7 @@ test('assignEpoch returns before the checkpoint is written, and the write follow
 
 const whole = ['index', 'log', 'timeindex'].map((ending) => `00000000000000000000.${ending}`);
 
-test("an empty new log gets all of Kafka's files after a short delay", async () => {
+test('a new empty log creates its index files and leader-epoch-checkpoint after a short delay', async () => {
   const { world, disk, clock } = newWorld();
   const log = openTestLog({ disk, clock });
   const names = (): string[] => disk.list('/data/t-0').sort();
