@@ -1,4 +1,5 @@
-// `highwater check --rehearse`: rehearses an outage on a temporary clone, and optionally once more with the fix.
+// `highwater check --rehearse`: reproduces a predicted outage on a temporary clone of the cluster. With --with-fix, it
+// repeats the outage on a clone that has the suggested fix applied.
 
 import type { DrillProgress, DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { CheckReport } from '../../main/contract/findings.ts';
@@ -20,11 +21,16 @@ export type RehearsalPlans = { readonly original: RehearsalPlan; readonly fixed:
 export type RehearseOptions = {
   readonly io: CommandConsole;
   readonly isJson: boolean;
-  /** The file for the HTML report. The report of the run with the fix gets `-fixed` before its extension. */
+  /**
+   * The path of the HTML report. The second run of --with-fix writes to a sibling file, such as `report-fixed.html`.
+   */
   readonly reportPath: string | undefined;
 };
 
-/** Plans both runs at once, so that a missing fix is reported before any broker starts. Throws ClusterError. */
+/**
+ * Plans the rehearsal and, if `withFix` is set, its repetition with the suggested fix. Both are planned up front, so
+ * that a planning error is thrown before any broker starts.
+ */
 export function planRehearsals(report: CheckReport, subject: RehearsalSubject, withFix: boolean): RehearsalPlans {
   return {
     original: planRehearsal(report, subject, false),
@@ -33,8 +39,9 @@ export function planRehearsals(report: CheckReport, subject: RehearsalSubject, w
 }
 
 /**
- * Prints each run unless `isJson` is set. Returns whether all runs agreed with their predictions, and the fields for
- * the command's JSON output. Throws ClusterError if a signal cancels the rehearsal, after its clone has been removed.
+ * Runs the rehearsals and prints their results, unless `isJson` is set. Returns whether every run matched its
+ * prediction, and the fields for the command's JSON output. If a signal cancels a run, removes its clone and throws
+ * ClusterError.
  */
 export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearseOptions) {
   const { reportPath } = options;

@@ -28,10 +28,7 @@ export function unknownSubcommandError(
   );
 }
 
-/**
- * Whether the error is a ClusterError. It compares the name instead of using `instanceof`, because each command is
- * bundled as a separate chunk.
- */
+/** Whether the error is a ClusterError, judged by its name. */
 export function isClusterError(error: unknown): error is Error & { code: string; advice: string | null } {
   return error instanceof Error && error.name === 'ClusterError';
 }

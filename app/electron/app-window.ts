@@ -68,8 +68,8 @@ export class AppWindow {
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(windowPlacementToSave(window, bounds)));
     window.on('closed', onClosed);
-    // Do not block a Windows shutdown or logout, because Windows would ask the user whether to wait for the app.
-    // Acknowledged records are safe even if the brokers are killed.
+    // Start quitting, but do not delay a Windows shutdown or logout, which would prompt the user. Acknowledged records
+    // are safe even if Windows kills the brokers.
     window.on('query-session-end', onSessionEnd);
     window.webContents.on('render-process-gone', (_event, details) => {
       if (details.reason !== 'clean-exit') this.#recover(window, details.reason);

@@ -1,5 +1,5 @@
-// Manages the app's windows, one per workspace. A window's workspace is read from its page's URL, so when the user
-// switches workspaces inside a window, the main process needs no notification.
+// Manages the app's windows. Each window shows one workspace, which is a saved cluster or connection. The workspace is
+// always read from the page's URL, because the user can switch workspaces inside a window.
 
 import { readRoute, type Route, writeRoute } from '../../renderer/state/route.ts';
 import { AppWindow } from './app-window.ts';
@@ -8,7 +8,7 @@ import type { ShellSettings } from './shell-settings.ts';
 export type AppWindowsOptions = {
   readonly settings: ShellSettings;
   readonly preload: string;
-  /** The ID of the home workspace, which is used for URLs that name no workspace. */
+  /** The ID of the app's default cluster, which a URL shows when it names no workspace. */
   readonly homeId: string;
   /** Returns the route that was open last, or null if there is none or its cluster no longer exists. */
   lastRoute(): Route | null;
@@ -46,8 +46,8 @@ export class AppWindows {
   }
 
   /**
-   * Brings the current workspace's window (see `currentId`) to the front, and navigates to `hash` unless it is null.
-   * With neither a window nor a hash, it reopens the last screen.
+   * Brings the window of `currentId` to the front, and navigates to `hash` unless it is null. If no window is open and
+   * `hash` is null, opens the screen that the user last viewed.
    */
   showCurrent(hash: string | null = null): void {
     const last = hash === null && this.#windows.size === 0 ? this.#options.lastRoute() : null;

@@ -7,10 +7,7 @@ import type { MenuActions } from './menu.ts';
 
 type ClusterActions = Pick<MenuActions, 'copyBootstrap' | 'openDataDirectory' | 'openBrokerLogs'>;
 
-/**
- * Builds the menu and tray actions. The `shown` callback returns the cluster that the actions currently apply to, with
- * its last known bootstrap address.
- */
+/** Builds the menu and tray actions. Each action calls `shown` to get the cluster to act on. */
 export function createClusterMenuActions(
   shown: () => { readonly workspace: WorkspaceView | null; readonly lastBootstrap: string | null },
 ): ClusterActions {

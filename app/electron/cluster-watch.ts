@@ -1,5 +1,5 @@
-// Derives the cluster status and the alerts for the tray, the window title and notifications from the same snapshot and
-// deltas that the page receives. Does no I/O.
+// Derives the status text for the tray and the window title, and the desktop alerts, from a cluster's snapshot and
+// updates. Does no I/O.
 
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterDelta, ClusterView, JournalEvent } from '../../main/contract/views.ts';
@@ -44,7 +44,9 @@ export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspa
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Returns the desktop alerts for a journal event. A broker exit raises an alert only if it was not requested. */
+/**
+ * Returns the desktop alerts for a journal event. Only an unexpected broker exit or a log directory failure raises one.
+ */
 export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const exitDescription =

@@ -37,14 +37,14 @@ test('finds a link among other command-line arguments', () => {
   expect(findDeepLink(['/usr/bin/highwater'])).toBeNull();
 });
 
-test("a drill file's route contains its name and text, and only YAML files count as drills", () => {
+test("drillFileRoute encodes the file's name and text, and isDrillFile accepts only YAML files", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
   const hash = drillFileRoute('my drill.yaml', text);
   expect(readRoute(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });
   expect(['/tmp/a.yaml', 'B.YML', '/tmp/page.html'].map(isDrillFile)).toEqual([true, true, false]);
 });
 
-test('a link cannot carry a project file', () => {
+test('parseDeepLink rejects a link that embeds a project file', () => {
   const hash = projectFileRoute('highwater.yaml', 'topics:\n');
   expect(readRoute(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
   expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();

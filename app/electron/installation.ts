@@ -28,14 +28,14 @@ export function downloadPageUrl(updateConfig: string): string | null {
 
 export async function canInstallUpdates(): Promise<boolean> {
   if (process.platform === 'darwin') return isSignedWithCertificate(process.execPath);
-  // Installing a Debian package needs root, and quitting should not prompt for a password.
+  // Never install updates of a Debian package. That needs root, so the app would prompt for a password on quitting.
   const packageType = join(process.resourcesPath, 'package-type');
   return !existsSync(packageType) || readFileSync(packageType, 'utf8').trim() !== 'deb';
 }
 
 /**
- * Squirrel.Mac installs an update only if it satisfies the running app's code requirement. For an ad-hoc signature,
- * that requirement is the hash of this exact build, so no update can satisfy it.
+ * Whether the macOS app is signed with a certificate, which automatic updates require. Squirrel.Mac installs only
+ * updates that match the running app's signature, and an ad-hoc signature matches only this exact build.
  */
 async function isSignedWithCertificate(executable: string): Promise<boolean> {
   try {

@@ -30,7 +30,7 @@ export function serveApiOverIpc(app: AppApi, isAppUrl: (url: string) => boolean)
       session.close();
       sessions.delete(sender.id);
     };
-    // A reloaded page has lost its subscriptions, so close its session.
+    // Close the session when the page reloads, because the new page knows nothing of the old subscriptions.
     const leave = (details: { readonly isMainFrame: boolean; readonly isSameDocument: boolean }) => {
       if (details.isMainFrame && !details.isSameDocument) close();
     };

@@ -32,8 +32,8 @@ function lockDownSession(appSession: Session): void {
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
   appSession.setDevicePermissionHandler(() => false);
-  // Defense in depth: the content security policy already blocks these requests from the app's page. This filter also
-  // covers pages of other origins.
+  // Block requests to other origins. The app's content security policy does the same, but this filter would also apply
+  // to a foreign page.
   appSession.webRequest.onBeforeRequest(({ url }, callback) =>
     callback({ cancel: !isAppUrl(url) && !isInternal(url) }),
   );

@@ -13,9 +13,9 @@ const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
 /**
- * The command that prints the environment by running this executable as plain Node. The command goes through /bin/sh
- * and receives its arguments in variables, so that it works with the quoting rules of any login shell. Setting
- * ELECTRON_RUN_AS_NODE inside /bin/sh also hides that variable from programs that the shell's startup files run.
+ * The command that prints the environment by running this executable as plain Node. It is wrapped in /bin/sh and takes
+ * its arguments from variables, so that its quoting is valid in any login shell. ELECTRON_RUN_AS_NODE is set only
+ * inside /bin/sh, so that it does not affect programs in the user's startup files.
  */
 const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 
@@ -25,15 +25,17 @@ const ignoredVariables = /^(HIGHWATER_ENV_\w+|ELECTRON_RUN_AS_NODE|XDG_RUNTIME_D
 const environmentSchema = v.record(v.string(), v.string());
 
 /**
- * Whether the app must read the login shell's environment. An app that was started from a terminal already has that
- * environment, and variables changed in that terminal must not be overwritten. On Windows, every program inherits the
- * user's variables.
+ * Whether the app must read the login shell's environment. This is unnecessary on Windows, where every program inherits
+ * the user's variables. It is also skipped when the app was started from a terminal, whose variables must not be
+ * overwritten.
  */
 export function needsLoginShell(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): boolean {
   return platform !== 'win32' && ['', 'dumb'].includes(env['TERM'] ?? '');
 }
 
-/** Resolves with the shell's variables. Rejects if the shell cannot start, exits too early or exceeds the timeout. */
+/**
+ * Resolves with the shell's variables. Rejects if the shell cannot start, exits early, prints too much or times out.
+ */
 export async function readLoginShellEnvironment(
   env: NodeJS.ProcessEnv,
   timeoutMs = defaultTimeoutMs,
@@ -47,7 +49,7 @@ export async function readLoginShellEnvironment(
 function shellFlags(shell: string): string[] {
   const name = basename(shell);
   if (name.startsWith('pwsh')) return ['-Login', '-Command'];
-  // csh and tcsh accept -l only as their sole flag.
+  // Omit -l for csh and tcsh, which do not accept it together with other flags.
   return name === 'csh' || name === 'tcsh' ? ['-i', '-c'] : ['-i', '-l', '-c'];
 }
 
@@ -64,7 +66,8 @@ function printEnvironment(shell: string, env: NodeJS.ProcessEnv, timeoutMs: numb
     stdio: ['ignore', 'pipe', 'ignore'],
     detached: true,
   });
-  // Interactive shells ignore SIGTERM. Killing the process group also ends the command that the shell is waiting for.
+  // Use SIGKILL, because interactive shells ignore SIGTERM. Kill the whole process group, so that a hanging startup
+  // command ends too.
   const kill = (): void => {
     if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
     try {

@@ -69,22 +69,21 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveRendererFiles(join(distDir, 'renderer'));
-  // Load the login shell's variables only after the data directories are chosen, so that the directories never depend
-  // on how fast the shell responds.
+  // Load the login shell's variables only now. Otherwise a variable such as $HIGHWATER_HOME would affect the data
+  // directories only if the shell happened to start fast enough.
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });
   for (const open of pendingOpens) open(shell);
-  // Make sure that a window opens. If the app was launched with a file that is not a drill, only an error box has been
-  // shown so far.
+  // Make sure that a window opens, even if the file that launched the app could not be opened.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
   void workspaces.resume({ api });
   await startHomeCluster(workspaces, engine, options.demo);
 }
 
 /**
- * Starts the home cluster and the demo workload. A failure does not exit the app: the page shows it, and quitting stops
- * the brokers that did start.
+ * Starts the default cluster and, if `demo` is set, the demo workload. A failure shows an error dialog but does not
+ * exit the app, and quitting later stops any brokers that did start.
  */
 async function startHomeCluster(workspaces: Workspaces, engine: Engine, demo: boolean): Promise<void> {
   try {

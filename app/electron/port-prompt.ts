@@ -1,5 +1,5 @@
-// The home cluster's ports may be in use, for example by `highwater up` in a terminal. A user who started the app from
-// its icon cannot pass options, so the app offers to start the cluster on free ports.
+// Offers to start the default cluster on free ports if its own are in use, for example by `highwater up` in a terminal.
+// A user who started the app from its icon has no other way to choose a port.
 
 import { dialog } from 'electron';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
@@ -9,8 +9,8 @@ import { findFreePortRange } from '../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
 /**
- * Prepares the app, and offers free ports if the home cluster's ports are in use. Returns null if the user chooses to
- * quit.
+ * Calls `prepareApp`, and offers free ports if the default cluster's ports are in use. Returns null if the user chooses
+ * to quit.
  */
 export async function prepareAppWithPortPrompt(
   options: AppOptions,

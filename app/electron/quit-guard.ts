@@ -1,5 +1,5 @@
 // Intercepts quitting: asks what to do with the running brokers, shuts them down cleanly, and then lets the app exit.
-// "Keep running" closes the windows and leaves the app in the tray, because brokers never outlive their supervisor.
+// Brokers cannot outlive the app, so "Keep running" closes the windows and leaves the app in the tray.
 //
 // The phases are `running`, `asking`, `stopping` and `stopped`. The guard returns from `asking` to `running` if the
 // user cancels or keeps the app in the tray. It skips `asking` when no confirmation is needed or no user can respond.

@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('restores each workspace’s window bounds, including from a file that stores only the home window', () => {
+test('restores saved window bounds separately for each workspace', () => {
   writeFileSync(path, JSON.stringify({ window: placement(1) }));
   const settings = new ShellSettings(path, 'default');
   expect(settings.placementOf('default')).toEqual(placement(1));

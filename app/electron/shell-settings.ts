@@ -13,7 +13,7 @@ type StoredSettings = {
   notifies?: unknown;
   updates?: unknown;
 };
-/** The maximum number of windows whose bounds are saved, in addition to the home window. */
+/** The maximum number of windows whose bounds are saved, not counting the default cluster's window. */
 const placementsMax = 100;
 
 export type QuitChoice = 'ask' | 'stop' | 'keep';
@@ -26,7 +26,10 @@ export class ShellSettings {
   #notifies = true;
   #updates = true;
 
-  /** `homeId` is the home workspace, whose bounds are stored under `window` instead of `windows`. */
+  /**
+   * `homeId` identifies the default cluster. The file stores its window bounds under `window`, and all others under
+   * `windows`.
+   */
   constructor(path: string, homeId: string) {
     this.#path = path;
     this.#homeId = homeId;

@@ -63,7 +63,7 @@ export class DesktopShell {
     const actions = this.#actions();
     this.#tray = new ClusterTray({
       iconDir: join(distDir, 'electron', 'tray'),
-      // The tray shows the home cluster's status, so its actions apply to that cluster.
+      // The tray always shows the default cluster, so its actions apply to that cluster too.
       actions: { ...actions, ...this.#clusterActions(() => homeId) },
       status: this.#watch.status(),
     });
@@ -105,7 +105,7 @@ export class DesktopShell {
     const { workspaces } = this.#workspaces.list();
     const isNamed = ({ id, dataDir, figures, ...workspace }: WorkspaceView): boolean =>
       [id, workspace.name, dataDir === null ? '' : basename(dataDir), figures?.clusterId].includes(name);
-    // IDs are unique, so they take precedence. One workspace's name may equal another's directory name.
+    // Prefer a match by ID, because only IDs are unique.
     return workspaces.find(({ id }) => id === name) ?? workspaces.find(isNamed) ?? null;
   }
 
@@ -139,8 +139,8 @@ export class DesktopShell {
     // there to respond.
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
       process.on(signal, () => this.#guard.quitUnattended());
-    // preventDefault() makes the system wait until the app has exited. Windows sends query-session-end to the windows
-    // instead.
+    // On macOS and Linux, delay a system shutdown until the app has exited. Windows does not emit this event; AppWindow
+    // handles its `query-session-end` instead.
     powerMonitor.on('shutdown', (event?: { preventDefault(): void }) => {
       event?.preventDefault();
       this.#guard.quitUnattended();

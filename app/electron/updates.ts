@@ -1,6 +1,8 @@
-// Updates an installed app from the release source in its `app-update.yml`. A new version is downloaded in the
-// background and installed when the app quits, after its brokers have stopped. An app that cannot install updates only
-// links to the download page. A build without that file never checks.
+// Updates an installed app from the release source named in its `app-update.yml`. A build without that file never
+// checks for updates.
+//
+// A new version is downloaded in the background and installed when the app quits, after its brokers have stopped. A
+// build that cannot install updates only links to the download page.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +29,10 @@ export class AppUpdates {
     return app.isPackaged && existsSync(this.#configPath);
   }
 
-  /** If `isManual` is true, the user requested the check and is shown every outcome, including failures. */
+  /**
+   * Checks for an update. `isManual` means that the user requested the check, so "up to date" and failures are shown
+   * too.
+   */
   async check(isManual: boolean): Promise<void> {
     this.#isUserWaiting ||= isManual;
     if (!this.hasSource || this.#isChecking) return;

@@ -1,4 +1,4 @@
-// Adds the login shell's variables to the app's environment in the background. The window and the home cluster start
+// Adds the login shell's variables to the app's environment in the background. The window and the default cluster start
 // without waiting for the shell. Only requests that run the user's programs or read credentials wait for it.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
@@ -7,8 +7,8 @@ import { errorMessage } from '../../main/core/error-message.ts';
 import { needsLoginShell, readLoginShellEnvironment } from './login-shell.ts';
 
 /**
- * Starts loading the environment, and returns a function that waits until loading has ended. A failure is logged at
- * once, and shown to the user the first time that a request is affected. That request then runs without the variables.
+ * Starts loading the login shell's variables, and returns a function that waits for them. If loading fails, the
+ * function still resolves, and its first call shows the user a warning.
  */
 export function loadUserEnvironment(): () => Promise<void> {
   // An unpackaged app is started with `npm start`, so it has already inherited a shell's environment.
@@ -70,7 +70,7 @@ function showFailure(reason: string): void {
       `${reason}.\n\nPrograms on your shell’s PATH and credentials in its variables are not available. ` +
       'Fix the shell’s startup files and restart Highwater, or start Highwater from a terminal.',
   };
-  // On macOS, a message box without a parent window blocks the main process.
+  // Attach the message box to a window if possible. Without a parent window, it blocks the main process on macOS.
   const window = BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0];
   const shown = window === undefined ? dialog.showMessageBox(warning) : dialog.showMessageBox(window, warning);
   shown.catch((error: unknown) => console.error(error));

@@ -17,8 +17,9 @@ export const defaultWindowSize = { width: 1280, height: 800 } as const;
 const minVisibleTitleBar = { width: 100, height: 30 } as const;
 
 /**
- * Returns the bounds to open a window with, or null to let the system choose if the window would be off screen. A
- * window that is larger than all screens together is shrunk, because its buttons would be out of reach.
+ * Returns the bounds to open a window with. Returns null, which lets the system choose, if none were saved or the title
+ * bar would be off screen. A window that is larger than all screens together is shrunk, so that its buttons stay
+ * reachable.
  */
 export function restoreWindowBounds(
   placement: WindowPlacement | null,
@@ -54,8 +55,8 @@ function shrinkToFit(span: Span, screens: readonly Span[]): Span {
 }
 
 /**
- * Returns the bounds to save for a closing window. X11 may report the maximized size as the normal size too. In that
- * case, the bounds that the window was opened with are saved.
+ * Returns the bounds to save for a closing window. On X11, a maximized window may not report its unmaximized bounds.
+ * The bounds that it was opened with are then saved instead.
  */
 export function windowPlacementToSave(
   window: { isMaximized(): boolean; getBounds(): Rectangle; getNormalBounds(): Rectangle },

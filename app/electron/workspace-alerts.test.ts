@@ -32,7 +32,7 @@ class FakeApp {
   }
 }
 
-test('an alert of a watched group on an external cluster links to the group', () => {
+test('a consumer group alert from an external cluster links to that group', () => {
   const app = new FakeApp();
   app.workspaces = [{ id: 'work', settings: { kind: 'external' }, state: 'running' } as unknown as WorkspaceView];
   const alerts: WorkspaceAlert[] = [];

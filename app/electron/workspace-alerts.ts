@@ -1,5 +1,5 @@
-// Raises alerts for all of the app's clusters when a broker dies, a drill ends, a watched group stalls or a cluster
-// fails. Subscribes and unsubscribes as workspaces are created and deleted.
+// Raises desktop alerts for all of the app's clusters, for example when a broker dies, a drill ends or a consumer group
+// stalls. Subscribes and unsubscribes as clusters are created and deleted.
 
 import type { PushChannel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -28,7 +28,10 @@ export class WorkspaceAlerts {
     source.subscribe('workspaces.changed', null, ({ workspaces }) => this.#follow(workspaces));
   }
 
-  /** A subscription survives restarts of its cluster, so each workspace is subscribed to only once. */
+  /**
+   * Subscribes to new workspaces, unsubscribes from deleted ones, and raises an alert for each cluster that has just
+   * failed. A subscription survives restarts of its cluster.
+   */
   #follow(workspaces: readonly WorkspaceView[]): void {
     const ids = new Set(workspaces.map(({ id }) => id));
     for (const [id, { end }] of this.#followed) {

@@ -41,9 +41,9 @@ const common = {
 };
 
 /**
- * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` omits the source maps
- * and the desktop app. The desktop app must not be built for the npm package: package.json names it as `main` for
- * Electron, and npm always packs the `main` file.
+ * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` builds for npm, without
+ * source maps and without the desktop app. If the desktop bundle existed, npm would always pack it, because it is the
+ * `main` file in package.json.
  */
 export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])
@@ -96,9 +96,8 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
 }
 
 /**
- * Escapes the non-ASCII characters that remain in a bundle. The launcher reads bundles as Latin-1, and esbuild escapes
- * such characters in strings but not in regular expressions, so an unescaped regular expression would match the wrong
- * characters.
+ * Escapes the non-ASCII characters in a bundle, because launcher.mjs reads bundles as Latin-1. esbuild already escapes
+ * them in strings, but not in regular expressions.
  * @param {string} path
  */
 function escapeNonAscii(path) {

@@ -1,12 +1,12 @@
-// Generates V8 bytecode for the broker, so that later starts skip compilation. The script starts a cluster and stops it
-// as soon as it is ready, so the bytecode covers the functions that run at startup. The bytecode is optional: without
-// it, brokers just start more slowly.
+// Generates V8 bytecode for the broker and the command line, so that later starts skip compilation. It starts a cluster
+// and stops it as soon as it is ready, so the bytecode covers the functions that run at startup. Without bytecode,
+// clusters just start more slowly.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 
 const timeoutMs = 60_000;
 
-/** Resolves when the bytecode has been written next to the bundle in dist/broker. A failure only prints a warning. */
+/** Resolves when the bytecode has been written next to the bundles. A failure only prints a warning. */
 export function writeBytecode(root) {
   return new Promise((resolve) => {
     const cluster = spawn(

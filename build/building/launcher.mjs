@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// The build copies this file to dist/cli/main.js and dist/broker/process.js. It runs the bundle next to it (main.cjs or
-// process.cjs) with the bytecode that V8 generated during the build, because compiling took a third of the startup
-// time. If there is no valid bytecode for this version of V8, the bundle is compiled as usual.
+// Runs a bundle with precompiled V8 bytecode, because compiling took a third of the startup time. The build copies this
+// file to dist/cli/main.js and dist/broker/process.js, and each copy runs the .cjs file of the same name. If there is
+// no valid bytecode for this version of V8, the bundle is compiled as usual.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -1,5 +1,5 @@
-// Bundles the player that replays a run's cluster diagram into one script for HTML reports. The script is saved with
-// its hash, because a report's content security policy allows only the script with that hash.
+// Bundles the script that animates the cluster diagram in a drill's HTML report. The script is saved with its hash,
+// which the report's content security policy needs in order to allow it.
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -21,8 +21,7 @@ const svelte = {
 };
 
 /**
- * Returns the app's design tokens and base styles, rewritten for use in a shadow root: rules for the document's root
- * apply to the shadow host instead.
+ * Returns the app's design tokens and base styles, with `:root` replaced by `:host` so that they work in a shadow DOM.
  */
 function playerStyles() {
   return ['tokens.css', 'base.css']

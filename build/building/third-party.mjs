@@ -30,9 +30,9 @@ export function writeLicenses(root, modules, target) {
 }
 
 /**
- * Returns the absolute directory of the package that contains a module, or null for Highwater's own and virtual
- * modules. esbuild reports relative paths and Vite absolute ones, and both use forward slashes even on Windows, so
- * the id cannot be compared with `root` as a string.
+ * Returns the absolute directory of the npm package that contains a module, or null if the module is not in
+ * node_modules. `module` may be a relative path from esbuild or an absolute one from Vite, with forward slashes even on
+ * Windows.
  */
 export function findPackageDirectory(root, module, { relative, resolve, sep } = path) {
   const file = resolve(root, module.replace(/^\0/, '').replace(/\?.*/, ''));

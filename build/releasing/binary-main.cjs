@@ -1,5 +1,5 @@
-// The entry point of the single executable. It unpacks Highwater's files once per version, then runs either the command
-// line or, when a supervisor has started this executable as a broker, the broker.
+// The entry point of the single executable. It unpacks Highwater's files once per version and runs the command line. If
+// its arguments name the broker script, it runs a broker instead.
 const { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
 const { homedir } = require('node:os');
@@ -32,8 +32,8 @@ const [executable, , ...args] = process.argv;
 const broker = join(root, 'dist/broker/process.js');
 const brokerIndex = args.indexOf(broker);
 if (brokerIndex >= 0) {
-  // A single executable does not parse Node's command-line options, so pass the flags that precede the broker's script
-  // to V8 here.
+  // Apply the V8 flags that precede the script path by hand, because a single executable does not parse Node's own
+  // options.
   for (const flag of args.slice(0, brokerIndex)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }

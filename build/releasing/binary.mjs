@@ -1,6 +1,8 @@
-// `npm run binary`: builds one executable for this system that runs without an installed Node. It is a copy of the Node
-// executable that runs this script, with the built files injected. Brokers are further processes of the same file. Use
-// a self-contained Node, such as the one from nodejs.org: a build that is split into shared libraries cannot be copied.
+// `npm run binary`: builds one executable for this system that runs without an installed Node. It copies the current
+// Node executable and injects the built files into the copy. Brokers run as child processes of the same executable.
+//
+// Run it with a self-contained Node, such as the one from nodejs.org. A Node that is split into shared libraries cannot
+// be copied.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {

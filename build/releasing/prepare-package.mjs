@@ -11,9 +11,8 @@ import { installDependenciesIfNeeded } from '../starting/install.mjs';
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
 /**
- * Whether dist/ must be built now. A build is needed for `prepack`, and for an install from a git URL or a folder that
- * has not been built yet. npm also runs this script as `prepare`, after every install in the checkout and after
- * `prepack`, and those runs need no build.
+ * Whether dist/ must be built now. `prepack` always builds. `prepare` builds only when Highwater is being installed
+ * from a git URL or a folder, and dist/ has not been built yet.
  */
 function needsBuild() {
   if (process.env.npm_lifecycle_event === 'prepack') return true;

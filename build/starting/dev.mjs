@@ -19,7 +19,7 @@ const clusterPort = args.includes('--cluster-port') ? [] : ['--cluster-port', '0
 
 /** @type {import('node:child_process').ChildProcess | null} */
 let engine = null;
-/** The engine keeps its port across restarts, because Vite's proxy points at it. */
+/** The port of the backend process. It is reused across restarts, because Vite's proxy points at it. */
 let enginePort = 0;
 
 /** Starts the engine and resolves with its URL, which includes the access token. */

@@ -17,7 +17,7 @@ test('--config-file lists the profiles of an ambiguous file, and --profile selec
   expect(() => select({ profile: 'test' })).toThrow('--profile needs --config-file');
 });
 
-test('a saved connection that reads its login from a file with several profiles must name a profile', () => {
+test('a connection whose login file has several profiles fails unless it names one', () => {
   const { settings, secrets } = plaintextConnection('prod.example:9093');
   const resolve = (profile: string) =>
     resolveConnectionSettings(

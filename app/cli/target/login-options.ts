@@ -61,7 +61,10 @@ export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, ke
   };
 }
 
-/** The password comes from a file or the environment, because other accounts can read the command line. */
+/**
+ * Reads the SASL mechanism and the password. The password is never taken from the command line, which other accounts
+ * can read.
+ */
 function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentials {
   const given = stringOption(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
   const mechanism = passwordMechanisms.find((each) => each === given);

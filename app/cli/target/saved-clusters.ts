@@ -57,14 +57,17 @@ export function findSavedCluster(name: string): SavedCluster {
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
-  // Pass the directory as the store's home directory, which the store loads even though it is outside the store's root
-  // and whatever its name is.
+  // Open the directory as the store's `home` cluster, because that is the only way to load a cluster from an arbitrary
+  // path.
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };
 }
 
-/** Describes a saved cluster without its login. `state` is null for a connection, because listing does not connect. */
+/**
+ * Summarizes a saved cluster, leaving out its credentials. `state` is null for an external cluster, because finding its
+ * state would require connecting.
+ */
 export function summarizeSavedCluster({ name, id, path, settings, runBy }: SavedCluster) {
   const common = { name, id, kind: settings.kind, dataDir: path };
   if (settings.kind === 'external') {

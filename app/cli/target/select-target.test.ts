@@ -40,7 +40,7 @@ function configFile(text: string): string {
   return join(home, 'client.properties');
 }
 
-test('selects a saved connection with its login by name, by directory and by $HIGHWATER_CLUSTER', () => {
+test('--cluster, --data and $HIGHWATER_CLUSTER each select a saved connection with its credentials', () => {
   save('staging-eu', 'Staging EU', { protocol: 'SASL_SSL', user: 'ann' });
   const saved = { name: 'Staging EU', connection: { settings: { user: 'ann' }, secrets: { password: 'secret' } } };
   expect(select('--cluster', 'Staging EU')).toMatchObject(saved);
@@ -52,7 +52,7 @@ test('selects a saved connection with its login by name, by directory and by $HI
   expect(() => select('--cluster', 'Stagin EU')).toThrow('did you mean "Staging EU"?');
 });
 
-test('commands that control brokers never fall back to the default cluster while $HIGHWATER_CLUSTER is set', () => {
+test('selectLocalDataDir throws if $HIGHWATER_CLUSTER names an external cluster and --data is not given', () => {
   save('staging-eu', 'Staging EU', {});
   vi.stubEnv('HIGHWATER_CLUSTER', 'staging-eu');
   expect(() => selectLocalDataDir(parseArguments([], commands.quorum))).toThrow(
@@ -61,15 +61,18 @@ test('commands that control brokers never fall back to the default cluster while
   expect(selectLocalDataDir(parseArguments(['--data', home], commands.quorum))).toBe(home);
 });
 
-test.runIf(process.platform === 'linux')('finds the desktop app’s connections, and never guesses between two', () => {
-  vi.stubEnv('HIGHWATER_HOME', '');
-  vi.stubEnv('HOME', home);
-  vi.stubEnv('XDG_CONFIG_HOME', '');
-  save('.config/Highwater/clusters/shop', 'shop');
-  expect(select('--cluster', 'shop').kind).toBe('external');
-  save('.highwater/shop', 'shop');
-  expect(() => select('--cluster', 'shop')).toThrow('2 clusters are named "shop"');
-});
+test.runIf(process.platform === 'linux')(
+  'finds the desktop app’s connections, and rejects a name that two connections share',
+  () => {
+    vi.stubEnv('HIGHWATER_HOME', '');
+    vi.stubEnv('HOME', home);
+    vi.stubEnv('XDG_CONFIG_HOME', '');
+    save('.config/Highwater/clusters/shop', 'shop');
+    expect(select('--cluster', 'shop').kind).toBe('external');
+    save('.highwater/shop', 'shop');
+    expect(() => select('--cluster', 'shop')).toThrow('2 clusters are named "shop"');
+  },
+);
 
 test.each([
   ['--user ann', '--user needs --bootstrap HOST:PORT'],
@@ -106,7 +109,7 @@ test('reads the address, login and registry from a client configuration', () => 
   expect(() => select('--config-file', configFile('acks=all'))).toThrow('has no bootstrap.servers');
 });
 
-test('--registry does not receive the saved registry’s password', async () => {
+test('the saved registry’s password is not sent to the address in --registry', async () => {
   save('shop', 'shop', { registry: { url: 'https://registry.test', login: 'bearer', user: '', readOnly: true } });
   expect(await resolveTargetConnection(select('--cluster', 'shop', '--registry', 'https://other.test'))).toMatchObject({
     settings: { registry: { url: 'https://other.test', login: 'none', readOnly: true } },

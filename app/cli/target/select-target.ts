@@ -45,8 +45,8 @@ export function hasClusterSelection(parsed: ParsedArguments): boolean {
 }
 
 /**
- * Reads `targetOptions` and `--registry`. `keyOption` names the option for the client certificate's private key, for a
- * command in which `--key` means something else. Throws UsageError or ClusterError.
+ * Returns the cluster that the command line selects. `keyOption` is the name of the option for the client certificate's
+ * private key; `produce` overrides it, because its `--key` is the record key. Throws UsageError or ClusterError.
  */
 export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): ClusterTarget {
   return { ...selectCluster(parsed, keyOption), registryUrl: stringOption(parsed, 'registry') };
@@ -55,7 +55,8 @@ export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Cluste
 function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarget {
   const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
   const given = selectors.filter((name) => name in parsed.values);
-  // --bootstrap overrides the address in --config-file, and takes precedence over --data.
+  // Only two combinations are allowed: --bootstrap with --config-file, and --bootstrap with --data. In both,
+  // --bootstrap gives the address.
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
     throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
@@ -86,7 +87,10 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
   return saved === null ? { kind: 'local', name: dataDir, selector, dataDir } : targetOf(saved, selector);
 }
 
-/** Returns the data directory for a command that controls brokers. It selects the same cluster as `status` does. */
+/**
+ * Returns the data directory of the selected local cluster. Throws UsageError if $HIGHWATER_CLUSTER selects an external
+ * cluster.
+ */
 export function selectLocalDataDir(parsed: ParsedArguments): string {
   const name = 'data' in parsed.values ? undefined : readEnvironmentVariable('HIGHWATER_CLUSTER');
   if (name === undefined) return resolveDataDir(parsed);
@@ -113,7 +117,10 @@ export type TargetConnection = SavedConnection & {
   readonly privateSockets?: PrivateSockets;
 };
 
-/** Returns the settings with which a client connects to the target. Throws ClusterError if it is a stopped cluster. */
+/**
+ * Returns the client connection settings for the target. Throws ClusterError if the target is a local cluster that is
+ * not running.
+ */
 export async function resolveTargetConnection(target: ClusterTarget): Promise<TargetConnection> {
   const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
   if (target.registryUrl === undefined) return connection;
