@@ -60,24 +60,27 @@ test('a fast disk syncs every file, so no log needs recovery', async () => {
   for (const log of open(world).logs.values()) expect(log.recoveryPoint).toBe(log.logEndOffset);
 });
 
-test.each(['restart', 'power loss', 'torn power loss'])('T_PLACEHOLDER', async (event) => {
-  for (let seed = 1; seed <= 10; seed++) {
-    const { world, directory } = createDirectory(seed, slowSyncMs);
-    const before = describeLogs(directory);
-    await stop(world, directory);
-    expect(world.runtimeFor(1).disk.exists(listPath)).toBe(true);
-    if (event !== 'restart') world.crash(1, { torn: event === 'torn power loss' });
+test.each(['restart', 'power loss', 'torn power loss'])(
+  'a clean shutdown on a slow disk keeps every record, epoch and producer across a %s',
+  async (event) => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const { world, directory } = createDirectory(seed, slowSyncMs);
+      const before = describeLogs(directory);
+      await stop(world, directory);
+      expect(world.runtimeFor(1).disk.exists(listPath)).toBe(true);
+      if (event !== 'restart') world.crash(1, { torn: event === 'torn power loss' });
 
-    const again = open(world);
-    expect(again.previousBrokerEpoch).toBe(41);
-    expect(describeLogs(again)).toEqual(before);
-    for (const log of again.logs.values()) {
-      const endOffset = log.logEndOffset;
-      append(log, ['a', 'b'], { producerId: 7, producerEpoch: 0, baseSequence: 0 }, 3);
-      expect(log.logEndOffset, 'the retry is recognized as a duplicate').toBe(endOffset);
+      const again = open(world);
+      expect(again.previousBrokerEpoch).toBe(41);
+      expect(describeLogs(again)).toEqual(before);
+      for (const log of again.logs.values()) {
+        const endOffset = log.logEndOffset;
+        append(log, ['a', 'b'], { producerId: 7, producerEpoch: 0, baseSequence: 0 }, 3);
+        expect(log.logEndOffset, 'the retry is recognized as a duplicate').toBe(endOffset);
+      }
     }
-  }
-});
+  },
+);
 
 test('files left unsynced by one shutdown are still recovered after a second shutdown and a power loss', async () => {
   for (let seed = 1; seed <= 10; seed++) {

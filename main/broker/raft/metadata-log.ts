@@ -109,7 +109,8 @@ export class MetadataLog implements LogView {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // The epoch ends at the earliest snapshot, so return that snapshot's offset and epoch.
+    // If the end offset equals that of the earliest snapshot, the last record before it is in the snapshot. Return the
+    // snapshot's id, which has that record's real epoch.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }
@@ -159,8 +160,9 @@ export class MetadataLog implements LogView {
   }
 
   /**
-   * Applies metadata.max.retention.bytes and .ms: deletes old snapshots and the segments before the oldest remaining
-   * one. The latest snapshot is always kept. Returns true if anything was deleted.
+   * Applies `metadata.max.retention.bytes` and `metadata.max.retention.ms`. Deletes old snapshots, and the segments
+   * that the oldest remaining snapshot covers. The latest snapshot is always kept. Returns true if anything was
+   * deleted.
    */
   trim(): boolean {
     let isChanged = false;
@@ -181,8 +183,8 @@ export class MetadataLog implements LogView {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // Add the snapshot's voters to the history at the snapshot's last offset, one below its end offset. The bootstrap
-      // checkpoint ends at offset 0, so its voters get offset -1.
+      // Record the snapshot's voters at the last offset that the snapshot contains. For the bootstrap checkpoint, which
+      // ends at offset 0, that is -1.
       replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);
@@ -204,9 +206,11 @@ export class MetadataLog implements LogView {
   }
 
   /**
-   * Restarts the log at the latest snapshot if the log is inconsistent with that snapshot. After a snapshot is
-   * installed, a power loss can bring back all or part of the previous log, which then ends before the snapshot or
-   * holds records that were never committed. The snapshot takes precedence, because it contains only committed records.
+   * Discards the log and restarts it at the latest snapshot if the two are inconsistent.
+   *
+   * This can happen if a power loss undoes the deletion of the old log after a snapshot was installed. The old log may
+   * end before the snapshot, or hold records that were never committed. The snapshot takes precedence, because it
+   * contains only committed records.
    */
   #restartAtSnapshotIfInconsistent(): void {
     const latest = this.latestSnapshotId;
@@ -236,8 +240,8 @@ export class MetadataLog implements LogView {
 
   /**
    * Truncates the log at the first gap in its offsets. The metadata log is never compacted, so a gap means that a
-   * segment is missing or belongs to another log. The records after the gap depend on the missing ones, so they are
-   * discarded, like records after a corrupted batch. The node fetches them again from the leader.
+   * segment is missing or belongs to another log. The records after the gap cannot be replayed without the missing
+   * ones. The node fetches them again from the leader.
    */
   #truncateAtGap({ journal }: LogEnvironment): void {
     const { sizeBytes, endOffset } = this;
@@ -270,8 +274,8 @@ export class MetadataLog implements LogView {
 }
 
 /**
- * Adds the kraft.version and voters records in `bytes` to `history`, each at its own offset unless `offset` is given.
- * Returns the end offset of the last batch.
+ * Adds the kraft.version and voters records in `bytes` to `history`. If `offset` is given, it is used in place of the
+ * records' own offsets. Returns the end offset of the last batch.
  */
 export function replayVoterRecords(
   bytes: Buffer,
@@ -292,9 +296,8 @@ export function replayVoterRecords(
 }
 
 /**
- * Removes a partially written partition.metadata, which a power loss can leave because the file is written without a
- * sync. The file can be recreated, because the metadata topic id is a constant. Throws if the file holds a valid but
- * different topic id.
+ * Removes partition.metadata if a power loss left it partially written. The file can be recreated, because the metadata
+ * topic id is a constant. Throws if the file holds a valid but different topic id.
  */
 function removeTornTopicId(disk: Disk, directory: string): void {
   const path = `${directory}/partition.metadata`;

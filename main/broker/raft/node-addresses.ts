@@ -7,8 +7,8 @@ import type { VoterHistory } from './voter-history.ts';
 import type { NodeAddress } from './wire-messages.ts';
 
 /**
- * The maximum number of addresses learned from other nodes. The map of learned addresses is cleared at this size, which
- * is rarely reached because only leader addresses are learned.
+ * The maximum number of leader addresses to remember from other nodes' messages. At this limit, all of them are
+ * forgotten.
  */
 const learnedMax = 1000;
 

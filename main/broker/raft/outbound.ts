@@ -27,8 +27,8 @@ import {
 } from './wire-messages.ts';
 
 /**
- * Sends one quorum request and converts its response. Resolves to null if the response has a top-level error or no
- * partition. Rejects if no response arrives or it is malformed.
+ * Sends one quorum request and converts its response. Resolves to null if an election or fetch response has a top-level
+ * error or no partition. Rejects if no response arrives or it is malformed.
  */
 export async function sendRaftRequest(
   transport: RaftTransport,

@@ -38,7 +38,10 @@ export type QuorumOptions = {
   readonly voters: VotersView;
   /** Negative placeholder ids for `controller.quorum.bootstrap.servers`, which are queried for the current leader. */
   readonly bootstrapIds: readonly number[];
-  /** Whether an address is known for the node. Needed to follow a leader that is not in the local voter set. */
+  /**
+   * Whether the node's address is known. A leader outside the local voter set can be followed only if its address is
+   * known.
+   */
   readonly isReachable: (id: number) => boolean;
   /** The voter entry that this node advertises for itself, or null if it has no advertised address. */
   readonly ownVoter: Voter | null;
@@ -57,7 +60,10 @@ export class QuorumCore {
   readonly self: number;
   readonly selfKey: ReplicaKey;
   readonly options: QuorumOptions;
-  /** The voter set for the current step. A voters record appended during a step takes effect in the next step. */
+  /**
+   * The voter set used in the current call to `QuorumStateMachine.step`. A newly appended voters record takes effect in
+   * the next call.
+   */
   voterSet: VoterSet;
   readonly timeouts: QuorumTimeouts;
   readonly log: LogView;
@@ -69,15 +75,15 @@ export class QuorumCore {
   /** Records before this offset are synced and survive a power loss. */
   syncedEndOffset: number;
   /**
-   * The sequence number of the latest log flush. When an earlier flush completes, its result is ignored, because the
-   * log may have been truncated since that flush started.
+   * The sequence number of the latest log flush. The completion of an earlier flush is ignored, because the log may
+   * have been truncated since it started.
    */
   flush = 0;
   isFlushing = false;
   flushingSinceMs = 0;
   isShuttingDown = false;
   nowMs: number;
-  /** The earliest time at which a postponed request becomes due. Recomputed in every step. */
+  /** The earliest time at which a delayed outbound request, such as a retry, may be sent. Recomputed in every step. */
   wakeMs = 0;
   /**
    * The directory id of the candidate that this node voted for, and the epoch of that vote. The candidate's node id is
@@ -124,12 +130,12 @@ export class QuorumCore {
   }
 
   /**
-   * Whether this node may start an election. Every voter may. A removed voter also may, as long as it does not know
-   * whether its removal is committed.
+   * Whether this node may start an election. It may if it is a voter, or if it was removed from the voters by a record
+   * that is not known to be committed.
    *
-   * The removed voter may be the only node that has the removal record. It then rejects every other candidate for
-   * having a shorter log, so a leader can be elected only if the removed voter becomes a candidate itself (Raft
-   * dissertation, §4.2.2).
+   * The second case is needed because the removed voter may be the only node that has that record. It would then reject
+   * every other candidate for having a shorter log, and the quorum might never elect a leader (Raft dissertation,
+   * §4.2.2).
    */
   get mayStartElection(): boolean {
     if (this.isVoter) return true;
@@ -150,8 +156,8 @@ export class QuorumCore {
   }
 
   /**
-   * Chooses the role after a start, from the stored election state. The stored vote is kept unless the log is already
-   * in a later epoch, so a restart never allows a second vote in the same epoch.
+   * Chooses the role at startup from the stored election state. The stored vote is restored, so that a restart never
+   * allows a second vote in the same epoch. The stored state is ignored if the log already has a later epoch.
    */
   initialRole(election: ElectionState | null): QuorumRole {
     const logEpoch = this.log.lastEpoch;
@@ -205,9 +211,8 @@ export class QuorumCore {
   }
 
   /**
-   * Becomes the leader and appends a leader-change record. Records of earlier epochs can be committed only together
-   * with a record of the new epoch, so without the leader-change record the high watermark would stall until the next
-   * append.
+   * Becomes the leader and appends a leader-change record. A leader can commit records of earlier epochs only by
+   * committing a record of its own epoch. Without this record, the high watermark would stall until the next append.
    */
   becomeLeader(tally: VoteTally): void {
     const epoch = this.role.epoch;
@@ -285,8 +290,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // Restart the fetch timeout after the voter set has changed. The timeout may be disabled at this point, if this
-    // node was an observer whose leader had stopped responding.
+    // This node has just gained or lost its vote, so restart the fetch timeout. If it was an observer with an
+    // unresponsive leader, the timeout had been disabled.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
@@ -338,8 +343,8 @@ export class QuorumCore {
   }
 
   /**
-   * Sends the request and returns true. Returns false if a request to node `to` is already in flight, or if requests to
-   * that node are backing off. During a backoff, a tick is scheduled so that the caller can try again.
+   * Sends a request to node `to` and returns true. Returns false without sending if a request to that node is in flight
+   * or a retry backoff is in effect. A tick is scheduled for the end of the backoff, so that the caller can try again.
    */
   send(to: number, request: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
@@ -361,8 +366,8 @@ export class QuorumCore {
   /** Queues a `persist` effect if the epoch, leader or vote differs from the stored state. */
   persist(): void {
     const role = this.role;
-    // Store a resigned leader as still being the leader of its epoch. After a restart, the node then takes the resigned
-    // role again and grants no vote in that epoch.
+    // Persist a resigned leader as the leader of its epoch. After a restart, `initialRole` then restores the resigned
+    // role, which grants no vote in that epoch.
     const leader = role.name === 'resigned' ? this.self : role.leader;
     const { epoch, votedFor } = role;
     const before = this.persisted;
@@ -387,9 +392,9 @@ export class QuorumCore {
   }
 
   /**
-   * Returns the election deadline for a node that has never known a leader. The wait can be short, because a new
-   * cluster has no leader to wait for. An early election cannot disrupt an existing quorum, because a new node's log is
-   * behind and the voters reject its pre-vote requests.
+   * Returns the first election deadline of a new node. The wait can be short, because a new cluster has no leader to
+   * discover. If the node joins an existing quorum, an early election is harmless: its log is behind, so the voters
+   * reject its pre-vote requests.
    */
   firstElectionDeadline(): number {
     if (!this.isVoter) return Infinity;
@@ -405,8 +410,8 @@ export class QuorumCore {
   }
 
   /**
-   * Returns the time until which a resigned leader waits for a new leader before moving to the next epoch. The deadline
-   * is finite even if this node is no longer a voter.
+   * Returns the time at which a resigned leader stops waiting for a new leader and moves to the next epoch. Unlike an
+   * election deadline, it also applies to a node that is no longer a voter.
    */
   newResignedDeadline(): number {
     const { electionTimeoutMs } = this.timeouts;
@@ -425,8 +430,8 @@ export class QuorumCore {
   }
 
   /**
-   * Adds jitter to the fetch timeout. A leader responds to all followers at the same time, so without jitter they would
-   * all start an election at the same time.
+   * Returns a getter for the fetch timeout plus a random jitter. Without jitter, all followers of a failed leader would
+   * start an election at the same time.
    */
   newFetchTimeout(): () => number {
     const { timeouts } = this;
@@ -476,8 +481,8 @@ export class QuorumCore {
   }
 
   onFailed(id: number): void {
-    // While this node knows no leader, use a longer backoff, which gives the queried node time to find out who the
-    // leader is.
+    // An unattached node sends requests to find the leader. Use a longer backoff in that role, which gives the other
+    // node time to learn who the leader is.
     const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);

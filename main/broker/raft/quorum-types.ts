@@ -28,7 +28,7 @@ export type QuorumVoteRequest = {
   readonly api: 'vote';
   readonly epoch: number;
   readonly candidate: number;
-  /** The candidate's directory id, or null if unknown (at kraft.version 0 and in old request versions). */
+  /** The candidate's directory id, or null if the request has none, as in old request versions. */
   readonly candidateDirectory: string | null;
   /** The intended recipient, or -1 in old request versions. */
   readonly voter: number;
@@ -63,9 +63,9 @@ export type QuorumFetchRequest = {
   readonly fetchOffset: number;
   readonly lastFetchedEpoch: number;
   /**
-   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field and get
-   * an effectively infinite value. An advance of the leader's high watermark therefore never ends their long poll
-   * early.
+   * The high watermark known to the replica, or -1 if it knows none. The leader responds without waiting if its own
+   * high watermark is higher. Fetch versions before 18 lack this field, and the default is so large that this never
+   * happens.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -153,7 +153,7 @@ export type QuorumResponse =
 export type ReplyToken = number;
 
 export type QuorumInput =
-  /** Makes the quorum handle its expired deadlines and send any requests that are due. */
+  /** A timer event, on which the quorum handles expired deadlines and sends any requests that are due. */
   | { readonly type: 'tick' }
   | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
   /**
@@ -186,14 +186,14 @@ export type ElectionState = {
 };
 
 /**
- * An action that the driver (RaftNode) must perform for the quorum.
+ * An action that RaftNode must perform for the quorum state machine.
  *
- * The order of effects is the durability contract. The driver performs them one at a time, exactly as listed, and
- * finishes all effects of a step before the next step. `persist` is synced before any later effect runs, so the node
- * never sends a vote that it could forget in a crash. Log changes are written before any later `reply` or `send`.
+ * Durability depends on the order of effects. RaftNode performs them exactly as listed, and finishes all effects of a
+ * step before the next step. `persist` is synced before any later effect runs, so the node never sends a vote that it
+ * could forget in a crash. Log changes are written before any later `reply` or `send`.
  *
- * Only `flush` is asynchronous. Its completion returns as the `flushed` input, and until then the quorum neither counts
- * those records towards a majority nor acknowledges them to the leader.
+ * `flush` is the only asynchronous disk effect, and the `flushed` input reports its completion. Until then, the quorum
+ * neither counts the records towards a majority nor acknowledges them to the leader.
  */
 export type QuorumEffect =
   | { readonly type: 'persist'; readonly election: ElectionState }
@@ -206,7 +206,10 @@ export type QuorumEffect =
       readonly voters: readonly number[];
       readonly grantingVoters: readonly number[];
     }
-  /** Appends a voters record. The new voter set takes effect in the next step, without waiting for the commit. */
+  /**
+   * Appends a voters record. The new voter set takes effect in the state machine's next step, before the record is
+   * committed.
+   */
   | {
       readonly type: 'appendVoters';
       readonly epoch: number;
@@ -251,8 +254,8 @@ export type QuorumEffect =
   | { readonly type: 'journal'; readonly entry: JournalEntry };
 
 /**
- * The quorum's read-only view of the log. It reflects the effects of all earlier steps, but not those queued in the
- * current step.
+ * The quorum state machine's read-only view of the log. An append or truncation requested in one step becomes visible
+ * only in the next step.
  */
 export type LogView = {
   readonly startOffset: number;
@@ -274,5 +277,8 @@ export type QuorumTimeouts = {
   readonly retryBackoffMs: number;
 };
 
-/** The quorum's read-only view of the voter history. Like LogView, it reflects the effects of all earlier steps. */
+/**
+ * The quorum state machine's read-only view of the voter history. A change requested in one step becomes visible only
+ * in the next step.
+ */
 export type VotersView = Pick<VoterHistory, 'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeUncommittedChange'>;

@@ -76,7 +76,10 @@ export class QuorumStateMachine {
     return Math.min(isIdle ? Infinity : role.deadlineMs, peers.deadlineMs, wakeMs);
   }
 
-  /** True if this node is not the leader and, after resigning, has no voter left to notify. */
+  /**
+   * Whether the leadership handover for a shutdown is complete. A resigned leader must first notify all voters. A node
+   * that was not the leader has nothing to hand over.
+   */
   get isShutdownComplete(): boolean {
     const { role } = this.#core;
     return role.name === 'resigned' ? role.unconfirmed.size === 0 : role.name !== 'leader';
@@ -169,8 +172,8 @@ export class QuorumStateMachine {
         return;
       case 'resigned':
         if (core.isShuttingDown || (core.nowMs < role.electionDeadlineMs && !core.isSoleVoter)) return;
-        // A resigned leader moves to the next epoch after its timeout, as in Kafka, because it cannot vote in the epoch
-        // that it led.
+        // A resigned leader cannot vote in the epoch that it led. If no new leader has appeared in time, it therefore
+        // moves to the next epoch, as in Kafka.
         core.becomeUnattached(role.epoch + 1, null);
         if (core.isSoleVoter) this.#startElection('it is the only voter');
         return;
@@ -224,9 +227,10 @@ export class QuorumStateMachine {
   }
 
   /**
-   * Handles a completed log flush. Only now do the appended records count as stored on this node: a leader counts them
-   * towards the majority, and a follower may advance its high watermark over them and fetch again. The result of a
-   * superseded flush is ignored, because a truncation may have replaced the records that the flush covered.
+   * Handles a completed log flush. Only now do the records count as stored on this node. A leader counts them towards
+   * the majority, and a follower may advance its high watermark and fetch again.
+   *
+   * A flush is ignored if a newer one has started, because a truncation may have replaced the records that it covered.
    */
   #onFlushed(flush: number, endOffset: number): void {
     const core = this.#core;
@@ -245,9 +249,9 @@ export class QuorumStateMachine {
     core.beginFlush();
   }
 
-  // Handles a response from another node. Responses to abandoned requests and responses that fail validation are
-  // dropped first. If the response's epoch or leader changes this node's role, the response's other fields are ignored,
-  // because the request was sent in the previous role.
+  // Handles a response from another node. It is dropped if it fails validation or its request was abandoned. If the
+  // response's epoch or leader changes this node's role, the rest of the response is ignored, because the request
+  // belongs to the previous role.
 
   #onResponse(from: number, correlation: number, response: QuorumResponse): void {
     const core = this.#core;

@@ -14,8 +14,8 @@ async function runWithFaults(options: RaftGroupOptions, rounds: number): Promise
   group.startAll();
   let appended = 0;
   let crashOnSendRate = 0;
-  // Crashes a node just after a message is sent and restarts it at once, to check that votes and acknowledgements are
-  // durable.
+  // Occasionally crash the sender or receiver just after a request is sent, and restart it at once. This checks that
+  // votes and acknowledgements are durable.
   group.beforeSend = (from, to) => {
     if (random.next() >= crashOnSendRate) return;
     const victim = random.below(2) === 0 ? from : to;

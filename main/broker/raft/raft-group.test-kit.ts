@@ -60,7 +60,7 @@ export type RaftGroupOptions = {
    */
   readonly dynamic?: {
     readonly autoJoins?: boolean;
-    /** Starts at kraft.version 0 instead, with configured voters until the test upgrades. */
+    /** If set, the group starts at kraft.version 0 with configured voters, so that a test can upgrade it. */
     readonly startsStatic?: boolean;
   };
   readonly config?: Partial<RaftConfig>;
@@ -76,7 +76,10 @@ export type RaftGroupOptions = {
   readonly isContinued?: boolean;
 };
 
-/** The record separator. It is outside Latin-1, so it cannot occur in a decoded record. */
+/**
+ * Joins the records of a batch into one string. The character is outside Latin-1, so it cannot occur in a decoded
+ * record.
+ */
 const separator = '\u2502';
 
 /** Maps each byte to one character, so that any bytes round-trip as a string. */
@@ -139,7 +142,7 @@ export class RecordingListener implements RaftListener<string> {
     this.isShutDown = true;
   }
 
-  /** The state as snapshot records, each prefixed with its original offset. */
+  /** Returns the listener's records in the form for a snapshot, each prefixed with its original offset. */
   snapshotRecords(): string[] {
     return [...this.records].map(([offset, record]) => `${offset} ${record}`);
   }
@@ -330,7 +333,7 @@ export class RaftGroup {
     return best;
   }
 
-  /** Waits for a leader whose listener has been notified and which every running node follows. */
+  /** Waits until every running node follows the same leader, and that leader's listener knows of its leadership. */
   async waitForLeader(timeoutMs = 30_000): Promise<RaftGroupMember> {
     await this.world.runUntil(() => this.#settledLeader() !== null, timeoutMs);
     const leader = this.#settledLeader();
@@ -373,7 +376,7 @@ export class RaftGroup {
     this.#committedEnd = Math.max(this.#committedEnd, batch.lastOffset + 1);
   }
 
-  /** Asserts that the listener holds every committed record before its position. */
+  /** Asserts that the listener holds every committed record before `listener.nextOffset`. */
   checkState(nodeId: number, listener: RecordingListener): void {
     for (const [baseOffset, text] of this.committed) {
       if (baseOffset >= listener.nextOffset) continue;

@@ -74,7 +74,7 @@ describe('a quorum of three', () => {
     const before = group.sentCount;
     const events = group.world.eventCount;
     await group.world.runFor(10_000);
-    // The expected requests are the long polls of two followers, each of which sends one every 500 ms.
+    // Each of the two followers sends a long poll every 500 ms, which makes about 40 requests in ten seconds.
     expect(group.sentCount - before).toBeLessThanOrEqual(42);
     expect(group.world.eventCount - events).toBeLessThan(600);
   });
@@ -174,7 +174,7 @@ describe('a quorum of three', () => {
 });
 
 describe('observers', () => {
-  it('replicate the log without voting, across a leader change', async () => {
+  it('replicate the log without voting, and keep replicating after a leader change', async () => {
     const group = new RaftGroup({ seed: 13, voterCount: 3, observerCount: 2 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -226,8 +226,8 @@ describe('snapshots', () => {
   });
 });
 
-describe('a crash after persisting a vote and before sending it', () => {
-  it('does not make the node forget that vote after it restarts', async () => {
+describe('a candidate that loses power before sending its vote requests', () => {
+  it('remembers its own vote after a restart', async () => {
     const group = new RaftGroup({ seed: 16, voterCount: 3, delayMaxMs: 1 });
     let crashed = 0;
     group.beforeSend = (from, _to, api, request) => {
@@ -309,7 +309,7 @@ describe('a metadata log at kraft.version 1', () => {
 });
 
 describe('the journal', () => {
-  it('records an unanswered vote request once per voter and election, despite retries', async () => {
+  it('records one vote request per voter and election, even if the request is retried', async () => {
     const group = new RaftGroup({ seed: 21, voterCount: 3 });
     group.startAll();
     await group.world.runUntil(() => group.leader !== null);

@@ -1,11 +1,10 @@
 // One node of the metadata quorum, and the entry point of the raft module. RaftNode feeds disk, network and clock
 // events to the QuorumStateMachine, performs the resulting effects and delivers committed records to the listeners.
 //
-// The QuorumStateMachine's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input
-// that arises while effects are being performed is queued until those effects are done, so every step sees the results
-// of all earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the
-// QuorumStateMachine's state no longer matches the disk, and the node could acknowledge records or votes that it has
-// not stored.
+// RaftNode enforces two rules on which the state machine's safety depends:
+// - Steps never overlap. A new input is queued until all effects of the current step are done.
+// - A disk error or failed assertion stops the node. After a failed write, the node could otherwise acknowledge records
+// or votes that it has not stored.
 
 import { assert, present, unreachable } from '../../core/assert.ts';
 import { toBrokerId, toLeaderEpoch, toOffset, type BrokerId, type LeaderEpoch, type Offset } from '../../core/ids.ts';
@@ -156,8 +155,8 @@ export class RaftNode<R> {
 
   report(): QuorumReport {
     const { role, highWatermark, isVoter } = this.#quorum;
-    // For a leader, report the check-quorum deadline, at which the leader would resign. `role.deadlineMs` is
-    // unsuitable, because it also includes the deadlines of parked fetches.
+    // For a leader, report the time at which it will resign unless a majority fetches. `role.deadlineMs` is often
+    // earlier, because it includes the deadlines of parked fetches.
     const deadlineMs = role.name === 'leader' ? role.checkQuorumDeadlineMs : role.deadlineMs;
     return {
       role: isVoter ? role.name : 'observer',
@@ -240,8 +239,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * Writes a snapshot of the state before `id.offset`, then applies retention to older snapshots and segments. The
-   * offset must be committed, because a snapshot cannot be truncated.
+   * Writes a snapshot of the state before `id.offset`, then applies retention to older snapshots and segments. Does
+   * nothing if the latest snapshot already covers that state. The state must be committed, because a snapshot cannot be
+   * truncated.
    */
   createSnapshot(id: OffsetAndEpoch, lastContainedLogTimestampMs: number, records: Iterable<R>): void {
     const { runtime, codec, config } = this.#options;
@@ -332,8 +332,7 @@ export class RaftNode<R> {
   }
 
   /**
-   * The final rejection handler for this node's promise chains. Rejections that follow a fatal error are ignored,
-   * because the fatal error has already been reported.
+   * A `catch` handler that rethrows the error unless the node has already failed. A fatal error needs no second report.
    */
   readonly #ignoreAfterFailure = (error: unknown): void => {
     if (!this.#hasFailed) throw error;
@@ -341,8 +340,8 @@ export class RaftNode<R> {
 
   #armTimer(): void {
     const { deadlineMs } = this.#quorum;
-    // Keep the existing timer if it fires no later than the new deadline. The early tick finds nothing due and sets the
-    // timer again, which is cheaper than resetting the timer each time a deadline is postponed.
+    // Keep the existing timer if it fires at or before the new deadline. An early tick is harmless and sets the timer
+    // again, which is cheaper than resetting it whenever a deadline is postponed.
     if (deadlineMs === Infinity || (this.#timer !== null && this.#timer.atMs <= deadlineMs)) return;
     this.#timer?.timer.cancel();
     const { clock } = this.#options.runtime;
@@ -360,8 +359,8 @@ export class RaftNode<R> {
   }
 
   /**
-   * Batches the appends of one event-loop iteration, so that they share one flush and one response to each parked
-   * fetch.
+   * Notifies the quorum of new records in the next event-loop iteration. All appends until then share one flush and one
+   * response to each waiting fetch.
    */
   #appendedSoon(): void {
     if (this.#isAppendedDue) return;
@@ -447,9 +446,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * Returns the voter set that a new leader must write together with its leader-change record, or null if none is
-   * needed. The first leader copies the bootstrap checkpoint's voters into the log. A later leader writes the voter set
-   * again if that leader's own endpoints or supported versions have changed.
+   * Returns the voter set that a new leader must write with its leader-change record, or null if none is needed. The
+   * set is needed in two cases: it exists only in the bootstrap checkpoint so far, or this leader's own entry in it is
+   * outdated.
    */
   #votersToWrite(): DynamicVoters | null {
     const { kraftVersion, last, lastEntry } = this.#voterHistory;

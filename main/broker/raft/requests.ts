@@ -234,7 +234,10 @@ export class RaftRequestHandlers {
     return response instanceof Promise ? response.then(finish) : finish(response);
   }
 
-  /** Cluster id, epoch and leadership errors take precedence over errors in the request body. */
+  /**
+   * Returns the error code for a wrong cluster id, epoch or leader, or null if all are correct. These errors take
+   * precedence over errors in the rest of the request.
+   */
   #leaderErrorCode({ clusterId, currentLeaderEpoch }: UpdateRaftVoterRequest): number | null {
     const { role } = this.#host.quorum;
     if (clusterId !== null && clusterId !== this.#wire.clusterId) return ErrorCode.INCONSISTENT_CLUSTER_ID;

@@ -1,9 +1,10 @@
-// Filters out responses that contradict raft's invariants. No I/O.
+// Filters out responses that contradict raft's invariants, so that one corrupted field cannot crash this node. No I/O.
 //
-// A single corrupted field must not crash this node or push the epoch so high that no further election is possible. An
-// implausible response is therefore treated as a failed request, and the request is retried. If a peer sends the same
-// implausible value ten times in a row, the cause cannot be random corruption. The response is then accepted, and the
-// quorum's assertions stop the node if an invariant really is violated. An out-of-range epoch is never accepted.
+// An implausible response is treated as a failed request and retried. If a peer sends the same implausible value ten
+// times in a row, random corruption is ruled out and the response is accepted. The quorum's assertions then stop the
+// node if an invariant really is violated.
+//
+// An epoch of `raftEpochLimit` or more is never accepted, because it could make further elections impossible.
 
 import { computeTruncationOffset } from './follower-replication.ts';
 import type { QuorumCore } from './quorum-core.ts';
@@ -39,17 +40,16 @@ export class RaftResponseValidator {
   }
 
   /**
-   * Checks whether a response names a second leader for the current epoch, which cannot exist. Returns a description of
-   * the conflict, or null if there is none.
+   * An epoch has at most one leader. Returns a description of the conflict if the response names a different leader for
+   * the current epoch, and null otherwise.
    */
   #otherLeader(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // If this node has never fetched from the leader that it follows, that leader's id may have come from a corrupted
-    // response. In that case, switch to the leader that this response names, provided that one of the two leaders sent
-    // the response.
+    // Until this node has fetched from its leader, that leader's id may have come from a corrupted response. Switch to
+    // the leader named in the new response, but only if the sender is one of the two conflicting leaders.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);
@@ -59,8 +59,8 @@ export class RaftResponseValidator {
   }
 
   /**
-   * Checks whether a fetch response would discard committed records, or has records that do not start at the local log
-   * end offset. Returns a description of the problem, or null if there is none.
+   * Checks a fetch response for two problems: it would discard committed records, or its records do not start at the
+   * local log end offset. Returns a description of the problem, or null if there is none.
    */
   #misplacedRecords(response: QuorumResponse): string | null {
     if (response.api !== 'fetch' || response.epoch !== this.#core.epoch) return null;

@@ -44,7 +44,7 @@ describe('voters', () => {
     ]);
   });
 
-  it('are rejected unless they match id@host:port, with an error that quotes the entry', () => {
+  it('that do not match id@host:port are rejected with an error that quotes the entry', () => {
     expect(() => parseQuorumVoters('1@a:1,b:2', toVoter)).toThrow('"b:2"');
   });
 
@@ -54,7 +54,7 @@ describe('voters', () => {
 });
 
 describe('the quorum-state file', () => {
-  it('keeps the directory id of the vote at data version 1', () => {
+  it('stores the directory id of the chosen candidate at data version 1, but not at version 0', () => {
     const election = { epoch: 7, leader: null, votedFor: 2, votedDirectory: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const text = formatElectionState(election, 1, [1, 2, 3]);
     expect(text).toBe(
@@ -71,7 +71,7 @@ describe('the quorum-state file', () => {
     '[]',
     '{"data_version":2}',
     '{"data_version":0,"leaderEpoch":-1,"leaderId":-1,"votedId":-1}',
-  ])('is rejected if it contains %j, because a forgotten vote could be granted twice', (text) => {
+  ])('is rejected as unreadable if it contains %j', (text) => {
     const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
     disk.makeDirectory('/d');
     disk.writeFileAtomic('/d/quorum-state', Buffer.from(text));
@@ -82,7 +82,7 @@ describe('the quorum-state file', () => {
 describe('SnapshotPolicy', () => {
   const limits = { recordBytesBetweenSnapshotsMax: 100, snapshotIntervalMaxMs: 1000 };
 
-  it('requests a snapshot by bytes or by time, but never without new records', () => {
+  it('requests a snapshot once the byte or time limit is reached, but only if there are new records', () => {
     const policy = new SnapshotPolicy(limits, 0);
     expect(policy.dueReason(5000)).toBeNull();
     policy.committed(99);

@@ -3,7 +3,7 @@
 
 export type SnapshotLimits = {
   readonly recordBytesBetweenSnapshotsMax: number;
-  /** The maximum time between snapshots, or 0 to disable time-based snapshots. */
+  /** The time after which new records make a snapshot due, or 0 to disable time-based snapshots. */
   readonly snapshotIntervalMaxMs: number;
 };
 

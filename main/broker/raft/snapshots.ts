@@ -25,7 +25,10 @@ import {
 const suffix = '.checkpoint';
 const partSuffix = '.checkpoint.part';
 const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
-/** Files left behind by a crash while a snapshot was being written or, in Kafka, deleted. */
+/**
+ * Matches the leftovers of a crash: partially written snapshots, and snapshots that Apache Kafka had marked for
+ * deletion.
+ */
 const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
 
 export function snapshotFileName(id: OffsetAndEpoch): string {
@@ -213,7 +216,7 @@ export function readBootstrapCheckpoint<R>(disk: Disk, path: string, codec: Pick
   return [...decodedBatches(bytes, codec)].flat();
 }
 
-/** The last contained log timestamp from the snapshot's header, or -1 if there is no header. */
+/** Returns `lastContainedLogTimestamp` from the snapshot's header, or -1 if there is no header. */
 export function snapshotTimestampMs(bytes: Buffer): number {
   for (const batch of iterateBatches(bytes)) {
     return batch.isControl ? (readControlBatch(batch).lastContainedLogTimestampMs ?? -1) : -1;

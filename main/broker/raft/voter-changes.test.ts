@@ -130,8 +130,8 @@ describe('a quorum at kraft.version 1', () => {
     group.kill(away);
     const removal = remove(group, leader, nodeId);
     const offset = group.append(leader, 'b');
-    // The leader and one of the two remaining voters have both records. The leader no longer counts, so a commit needs
-    // the other remaining voter too.
+    // The leader and one follower now have the new records. The leader no longer counts as a voter, so nothing is
+    // committed until the other follower is back.
     await group.world.runFor(1000);
     for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
     group.start(away);
@@ -141,7 +141,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(votersOf(group.member(away))).not.toContain(nodeId);
   });
 
-  it('elects a leader when the voters record that removes a node exists only on that node', async () => {
+  it('elects a leader even if a removed voter is the only node with the record of its removal', async () => {
     const { group, leader } = await settled({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
     const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
@@ -234,7 +234,7 @@ describe('nodes with auto-join enabled', () => {
 });
 
 describe('voter change validation', () => {
-  it('rejects a request sent to a follower, for another cluster, or without a directory id or controller listener', async () => {
+  it('rejects requests with the wrong recipient or cluster id, or without a directory id or controller listener', async () => {
     const { group, leader } = await settled({ seed: 10 });
     const follower = group.member(leader.node.nodeId === 1 ? 2 : 1);
     expect(add(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });

@@ -22,7 +22,9 @@ import type {
 import type { Leader } from './roles/leader.ts';
 import { isSameVoter, replicaKeyText, type VoterSet } from './voter-set.ts';
 
-/** As in Kafka, a replica can become a voter if it has caught up at some point and has fetched within the last hour. */
+/**
+ * As in Kafka, a replica can become a voter only if it has fetched within this time and has caught up at least once.
+ */
 const caughtUpWithinMs = 60 * 60 * 1000;
 
 type Refusal = { readonly error: RaftError; readonly message: string | null };
@@ -35,8 +37,8 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Starts adding a voter. The change stays pending, and blocks other voter changes, until the new voters record is
-   * committed or the request fails or times out. The leader first queries the new voter's supported versions.
+   * Starts adding a voter by querying the versions that it supports. Other voter changes are rejected until this one is
+   * committed, fails or times out.
    */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
@@ -70,10 +72,9 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Continues an AddRaftVoter request with the new voter's ApiVersions response, which is null if that node was
-   * unreachable. Checks that the new voter supports the current kraft.version and has caught up, then appends the
-   * voters record. A lagging voter would increase the majority size without acknowledging records, which could stall
-   * commits.
+   * Continues an AddRaftVoter request once the new voter has responded to ApiVersions. `response` is null if it was
+   * unreachable. Appends the voters record if the new voter supports the current kraft.version and has caught up. A
+   * lagging voter could stall commits, because it would enlarge the majority without acknowledging records.
    */
   onVersions(from: number, response: KraftVersionsResponse | null): void {
     const { role, nowMs } = this.#core;
@@ -174,8 +175,8 @@ export class VoterChangeHandler {
     if (pending !== null && pending.lastOffset !== null && isCommitted(pending.lastOffset)) {
       this.#core.finishChange(role, 'NONE', null);
     }
-    // A leader resigns once its own removal is committed, even if the RemoveRaftVoter request has already timed out.
-    // Kafka's leader does not resign after such a timeout.
+    // Resign once this leader's own removal is committed. Unlike Kafka, do so even if the RemoveRaftVoter request has
+    // already timed out.
     const { lastEntry } = this.#core.options.voters;
     if (!role.isVoter && lastEntry !== null && isCommitted(lastEntry.offset)) {
       this.#core.becomeResigned('it was removed from the voters');
@@ -203,16 +204,17 @@ export class VoterChangeHandler {
       return listed === null || isSameVoter(listed, ownVoter) ? null : { api: 'updateVoter', epoch, voter: ownVoter };
     }
     if (!autoJoins) return null;
-    // The voter set lists this node's id with the directory id of a lost disk. That entry must be removed before this
-    // node can join.
+    // The voter set lists this node's id with another directory id, usually that of a replaced disk. That entry must be
+    // removed before this node can join.
     if (listed !== null) return { api: 'removeVoter', voter: { id: self, directoryId: listed.directoryId ?? null } };
     return { api: 'addVoter', voter: ownVoter, ackWhenCommitted: false };
   }
 
   /**
-   * Checks that a voter change may start. No other change may be pending, the leader must have committed a record in
-   * its epoch, and the latest voters record must be committed. The last condition also covers an earlier change whose
-   * request has timed out. Together, the conditions ensure that the old and new majorities overlap.
+   * Checks that a voter change may start. These conditions ensure that the old and new majorities overlap:
+   * - No other change is pending.
+   * - The leader has committed a record in its epoch.
+   * - The latest voters record is committed, even if the request that wrote it has timed out.
    */
   #readyToChange(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
     const { role } = this.#core;

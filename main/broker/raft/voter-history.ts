@@ -1,9 +1,9 @@
-// The voter set and kraft.version by log offset: the values of the latest snapshot and every later change, like Kafka's
+// The history of the voter set and kraft.version, from the snapshot to the log end, like Kafka's
 // KRaftControlRecordStateMachine and VoterSetHistory. No I/O.
 //
-// A voter set takes effect as soon as its record is in the log, committed or not. A node cannot always know whether a
-// change is committed, and a majority of an older set might not overlap a majority of the current set. Because an
-// uncommitted record can be truncated, earlier sets are kept so that they can be restored.
+// A voter set takes effect as soon as its record is in the log, committed or not. A node cannot wait for the commit,
+// because it may learn of it late and would meanwhile count majorities of an outdated set. An uncommitted record can be
+// truncated, so earlier sets are kept in order to restore them.
 
 import { assert } from '../../core/assert.ts';
 import { toVotersRecord, type VoterSet } from './voter-set.ts';
@@ -34,7 +34,10 @@ export class VoterHistory {
     return this.#voters.at(-1) ?? null;
   }
 
-  /** The voter set before the latest change, while that change is not known to be committed. Null otherwise. */
+  /**
+   * If the latest voter change is not known to be committed, returns the voter set before that change. Otherwise
+   * returns null.
+   */
   votersBeforeUncommittedChange(highWatermark: number | null): VoterSet | null {
     const isOpen = (this.#voters.at(-1)?.offset ?? -1) >= (highWatermark ?? 0);
     return isOpen ? (this.#voters.at(-2)?.value ?? null) : null;
@@ -60,8 +63,8 @@ export class VoterHistory {
   }
 
   /**
-   * Drops the history entries before `startOffset`, except the latest such entry. That entry becomes current again if
-   * the log is truncated back to `startOffset`.
+   * Drops the history before `startOffset`, but keeps the entry that is in effect at that offset. It becomes current
+   * again if all later entries are truncated.
    */
   forgetBefore(startOffset: number): void {
     this.#voters = from(this.#voters, startOffset);

@@ -28,10 +28,7 @@ import { directoryIdOrNull, raftErrorFromCode, leaderIdOrNull, type RaftMessageC
 export type ParsedVoterChange<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
-/**
- * The information needed to check a voter change request: the expected cluster id, and whether this node is the leader.
- * As in Kafka, the cluster id is checked first.
- */
+/** The state that a voter change request is validated against: the cluster id and whether this node is the leader. */
 export type VoterChangeContext = { readonly wire: RaftMessageContext; readonly isLeader: boolean };
 
 function refusal(

@@ -11,7 +11,10 @@ import type { VotersRecord } from '../../wire/protocol/messages/control-records.
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Voter } from './contract.ts';
 
-/** Identifies a replica. The directory id is null if unknown, as at kraft.version 0 and in old request versions. */
+/**
+ * Identifies a replica by its node id and directory id. The directory id is null if unknown, as in old request
+ * versions.
+ */
 export type ReplicaKey = { readonly id: number; readonly directoryId: string | null };
 
 export class VoterSet {
@@ -48,7 +51,7 @@ export class VoterSet {
     return this.has(voter.id) ? null : new VoterSet([...this.voters, voter]);
   }
 
-  /** Returns the set without the voter, or null if it is not a member or is the only one. */
+  /** Returns the set without the voter. Returns null if the voter is not in the set or is its only member. */
   withoutVoter({ id, directoryId }: ReplicaKey): VoterSet | null {
     const voter = this.#byId.get(id);
     if (voter === undefined || (voter.directoryId ?? null) !== directoryId || this.voters.length === 1) return null;
@@ -62,7 +65,10 @@ export class VoterSet {
     return new VoterSet(this.voters.map((other) => (other.id === id ? voter : other)));
   }
 
-  /** Like `withUpdatedVoter`, but matches by id alone. Used at kraft.version 0, where directory ids are not fixed. */
+  /**
+   * Like `withUpdatedVoter`, but matches by node id alone. Used at kraft.version 0, where the configured voters have no
+   * directory ids.
+   */
   withUpdatedVoterOfId(voter: Voter): VoterSet | null {
     if (!this.has(voter.id)) return null;
     return new VoterSet(this.voters.map((other) => (other.id === voter.id ? voter : other)));

@@ -23,7 +23,9 @@ export class Follower {
   fetchingSnapshot: { readonly id: OffsetAndEpoch; readonly position: number } | null = null;
   /** The leader's high watermark from the last fetch response, applied once that response's records are synced. */
   pendingHighWatermark: number | null = null;
-  /** When this node next checks whether its entry in the voter set is outdated (KIP-853). */
+  /**
+   * The earliest time at which this node may next ask the leader to add, remove or update its voter entry (KIP-853).
+   */
   updateVoterAtMs: number;
   /**
    * Whether the current leader has accepted an UpdateRaftVoter request from this node. At kraft.version 0, a leader

@@ -11,13 +11,13 @@ import { majorityEndOffset, majoritySize } from '../majority.ts';
 import type { QuorumFetchRequest, QuorumTimeouts, ReplyToken, QuorumVoteRequest } from '../quorum-types.ts';
 import type { ReplicaKey, VoterSet } from '../voter-set.ts';
 
-/** Observers that have not fetched for this long are forgotten, as in Kafka. */
+/** An observer that has not fetched for this long may be forgotten. Kafka uses the same value. */
 const observerSessionMs = 5 * 60 * 1000;
 const observersMax = 1000;
 
 export type ReplicaProgress = {
   readonly id: number;
-  /** The replica's directory id, or null if unknown (at kraft.version 0 and in old Fetch versions). */
+  /** The replica's directory id, or null if unknown, as with old Fetch versions. */
   directoryId: string | null;
   /** The replica's log end offset from its last valid fetch, or -1 if there was none in this epoch. */
   endOffset: number;
@@ -25,8 +25,8 @@ export type ReplicaProgress = {
   lastFetchMs: number;
   lastCaughtUpMs: number;
   /**
-   * The leader's log end offset at the time of the replica's last fetch. Once the replica reaches this offset, the
-   * replica counts as having been caught up at the time of that fetch.
+   * The leader's log end offset at the time of the replica's last fetch. If the next fetch reaches this offset,
+   * `lastCaughtUpMs` advances to `lastFetchMs`.
    */
   leaderEndAtLastFetch: number;
   /** When to send BeginQuorumEpoch to this voter, unless it fetches first. */
@@ -54,7 +54,7 @@ function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaPro
 /** The voter change in progress (KIP-853). There is at most one. */
 export type PendingVoterChange = {
   readonly api: 'addVoter' | 'removeVoter';
-  /** The request that awaits a response, or null once the response is sent. */
+  /** Identifies the request that is waiting for a response. Null once the response is sent. */
   token: ReplyToken | null;
   readonly deadlineMs: number;
   /** The voter to add, or null for a removal. */
@@ -94,8 +94,8 @@ export class Leader {
   readonly #selfKey: ReplicaKey;
   #voterSet: VoterSet;
   /**
-   * The configured voters, together with the directory id, endpoints and versions that each has reported to this
-   * leader. Used only at kraft.version 0. An upgrade to kraft.version 1 writes this set to the log.
+   * The configured voters, plus the directory id, endpoints and versions that each has sent to this leader in
+   * UpdateRaftVoter. Used only at kraft.version 0. An upgrade to kraft.version 1 writes this set to the log.
    */
   reportedVoters: VoterSet;
   pendingChange: PendingVoterChange | null = null;
@@ -149,8 +149,8 @@ export class Leader {
   }
 
   /**
-   * Whether the leader is in the voter set. A leader that is being removed is not: it keeps leading until the removal
-   * is committed, but does not count towards a majority.
+   * Whether the leader is in the voter set. A leader that is removing itself keeps leading until the removal is
+   * committed, but is no longer a voter and does not count towards a majority.
    */
   get isVoter(): boolean {
     return this.#voterSet.isVoter(this.#selfKey);
@@ -191,7 +191,7 @@ export class Leader {
   noteFetch(key: ReplicaKey, validEndOffset: number | null, ownLogEnd: number, nowMs: number): void {
     const progress = this.#progressOf(key, nowMs);
     if (progress === null) return;
-    // Resend BeginQuorumEpoch only if no further fetch arrives within the fetch timeout.
+    // A fetch shows that the voter knows this leader, so postpone the next BeginQuorumEpoch by a fetch timeout.
     progress.beginEpochAtMs = nowMs + this.#timeouts.fetchTimeoutMs;
     this.noteAlive(key, nowMs);
     if (validEndOffset === null) return;
@@ -206,7 +206,10 @@ export class Leader {
     progress.endOffset = validEndOffset;
   }
 
-  /** Counts the voter towards check quorum, and resets the deadline once a majority has been heard from. */
+  /**
+   * Records that a voter is alive. Once a majority has been heard from, resets the check-quorum deadline, at which the
+   * leader would resign.
+   */
   noteAlive(key: ReplicaKey, nowMs: number): void {
     if (!this.#otherVoters.has(key.id) || !this.#voterSet.isVoter(key)) return;
     this.#fetchedSinceCheck.add(key.id);
@@ -242,9 +245,8 @@ export class Leader {
     const ends = this.isVoter ? [this.#ownEndOffset] : [];
     for (const progress of this.#otherVoters.values()) ends.push(progress.endOffset);
     const reached = majorityEndOffset(ends);
-    // Records of earlier epochs are committed only together with a record of this epoch (Raft, §5.4.2). Even if a
-    // majority has the earlier records, a node whose last record has a higher epoch could still be elected and
-    // overwrite them.
+    // Do not advance until a majority has a record of this epoch (Raft, §5.4.2). Until then, a new leader could still
+    // overwrite the records of earlier epochs, even if a majority has them.
     if (reached <= this.epochStartOffset || reached <= (this.highWatermark ?? -1)) return false;
     this.highWatermark = reached;
     return true;

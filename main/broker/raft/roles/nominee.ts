@@ -45,8 +45,8 @@ export class Prospective {
   readonly electionDeadlineMs: number;
   readonly tally: VoteTally;
   /**
-   * The time at which to repeat the pre-vote request to each voter that rejected it. A voter that still follows the
-   * leader starts granting pre-votes once its own fetch timeout expires, which may be soon.
+   * For each voter that rejected the pre-vote, the time at which to ask again. A voter that still follows the old
+   * leader may grant the pre-vote once its own fetch timeout expires.
    */
   readonly retryAtMs = new Map<number, number>();
 
@@ -85,7 +85,8 @@ export class Candidate {
   readonly electionDeadlineMs: number;
   readonly tally: VoteTally;
   /**
-   * The latest time at which this node starts its next election attempt. Infinity until the current election is lost.
+   * When the backoff after a lost election ends and this node tries again. Infinity unless the current election is
+   * lost.
    */
   backoffDeadlineMs = Infinity;
 

@@ -11,7 +11,7 @@ export class Unattached {
    */
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** When this node starts an election. Infinity for observers, which never start one. */
+  /** When this node starts an election, or Infinity if it may not start one, as is the case for an observer. */
   readonly electionDeadlineMs: number;
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number) {
