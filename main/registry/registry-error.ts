@@ -1,4 +1,5 @@
-// Registry errors with the numeric codes that clients rely on. The first three digits are the HTTP status. Pure.
+// Registry errors with the numeric codes that clients rely on. The first three digits of a code are its HTTP status.
+// Pure.
 
 import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 
@@ -49,8 +50,8 @@ export class RegistryError extends Error {
 }
 
 /**
- * Converts a known error to RegistryError, or returns null for an unexpected one. Schema errors are converted here too,
- * because a schema that parses can still fail later, when it is compared or printed.
+ * Converts a known error to RegistryError, or returns null for an unexpected one. InvalidSchema counts as known,
+ * because a schema that was parsed successfully can still throw it when it is compared or printed.
  */
 export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;

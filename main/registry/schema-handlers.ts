@@ -1,5 +1,5 @@
-// Forwards the `schemas.*` endpoints to a cluster's registry, and fails them while no registry is running. Imports no
-// registry code, which is loaded only for clusters that have one.
+// Forwards the `schemas.*` endpoints to a cluster's registry, or throws if the cluster has none. This module must not
+// import the registry's code, which is loaded only for clusters that need it.
 
 import type { SchemaOutputs } from '../contract/endpoints/schemas.ts';
 import type { EndpointHandlers } from '../contract/host.ts';

@@ -1,10 +1,10 @@
-// Subject names with contexts: `:.staging:orders-value` is orders-value in the context .staging. The default context
-// "." has no prefix. Pure.
+// Splits and joins subject names that include a registry context. For example, `:.staging:orders-value` is the subject
+// `orders-value` in the context `.staging`. The default context, `.`, has no prefix. Pure.
 
 import { RegistryError } from './registry-error.ts';
 
 export const defaultContext = '.';
-/** Settings in this context apply to all contexts. */
+/** The context whose settings are the fallback for all other contexts. */
 export const globalContext = '.__GLOBAL';
 /** The subject prefix that matches all contexts. */
 export const allContextsPrefix = ':*:';
@@ -34,7 +34,10 @@ export function canonicalSubject(name: string): string {
   return joinSubject(context, subject);
 }
 
-/** Resolves a referenced subject. An unqualified name is in the context of the referring schema. */
+/**
+ * Returns the full name of a referenced subject. A name without a context belongs to the same context as `parent`, the
+ * referring subject.
+ */
 export function resolveReferencedSubject(parent: string, subject: string): string {
   return subject.startsWith(':.') ? canonicalSubject(subject) : joinSubject(subjectContext(parent), subject);
 }

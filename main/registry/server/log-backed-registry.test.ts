@@ -48,7 +48,7 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
       try {
         acknowledged.set(number, (await register(logged, `s${number}`, number)).id);
       } catch (error) {
-        // The write timed out without a majority. It is not acknowledged, but may still be applied.
+        // The write timed out while brokers were down. It was not acknowledged, but may still be applied.
         if (!(error instanceof RegistryError)) throw error;
       }
     }
@@ -74,7 +74,7 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
   expect(all(anew)).toEqual(all(logged));
 });
 
-test('does not replay the log while its new leader still has an old high watermark', async () => {
+test("waits for a new leader's high watermark to catch up before it replays the log", async () => {
   const cluster = new SimulatedCluster(9);
   const { world } = cluster;
   await cluster.startAll();
@@ -129,7 +129,7 @@ test('without a quorum majority, writes time out and queued writes are dropped, 
   expect(logged.registry.versionOf('a', 1, false).id).toBe(1);
   await cluster.start(2, 3);
   await world.settle(register(logged, 'd', 4), 30_000);
-  // The write of subject b was in flight during the outage and completes. The write of subject c had not started and is
-  // dropped.
+  // Subject b exists because its write was already in flight when it timed out. Subject c is missing because its write
+  // was still queued.
   expect(logged.registry.state.subjects('all')).toEqual(['a', 'b', 'd']);
 });

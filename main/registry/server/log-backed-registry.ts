@@ -58,7 +58,7 @@ export class LogBackedRegistry {
     });
   }
 
-  /** Resolves once no write is in progress. */
+  /** Stops retrying writes, and resolves once no write is in progress. */
   async close(): Promise<void> {
     this.#log.close();
     await this.#last;

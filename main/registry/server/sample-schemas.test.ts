@@ -26,7 +26,7 @@ const routes = createRegistryRoutes(
 const server = await startHttpServer({ host: '127.0.0.1', port: 0 }, (request) => dispatchRequest(routes, request));
 afterAll(() => server.close());
 
-/** `references` maps the names in the schema to subjects. */
+/** Registers a schema over HTTP. `references` maps each reference name in the schema to a subject. */
 async function register(
   subject: string,
   schemaType: WriterSchema['kind'],
@@ -56,7 +56,7 @@ function latest(subject: string) {
   };
 }
 
-test('a JSON Schema with a reference can be used to encode, generate and build a form for messages', async () => {
+test('a JSON Schema with a reference supports message encoding, example generation and the produce form', async () => {
   await register('customer', 'JSON', readSchemaFixture('customer.json'));
   await register('order', 'JSON', readSchemaFixture('order.json'), { 'customer.json': 'customer' });
   const { schema, write, example } = latest('order');
@@ -72,7 +72,7 @@ test.each([
   ['an absolute name', 'https://types.example/addr.json', 'https://types.example/addr.json'],
   ['a URN', 'urn:example:address', 'urn:example:address'],
   ['no id', undefined, 'types/addr.json'],
-])('resolves pointers and further references inside a JSON reference with %s', async (title, $id, name) => {
+])('resolves pointers and nested references inside a referenced JSON Schema that has %s', async (title, $id, name) => {
   const subject = title.replaceAll(' ', '-');
   await register('zip', 'JSON', { type: 'string', pattern: '^[0-9]{5}$' });
   const properties = { zip: { $id: '#/properties/zip', allOf: [{ $ref: '#/definitions/zip' }] } };
@@ -90,7 +90,7 @@ test.each([
   expect(() => write('{"addr":{"zip":"x"}}')).toThrow('addr.zip: ');
 });
 
-test('lists the fields of a union of records once', async () => {
+test('lists a field only once if several records of a union have it', async () => {
   const record = (name: string, type: string) => ({ type: 'record', name, fields: [{ name: 'id', type }] });
   await register('Placed', 'AVRO', record('Placed', 'string'));
   await register('Cancelled', 'AVRO', record('Cancelled', 'long'));
@@ -137,7 +137,7 @@ test('refuses an Avro default that contains itself', async () => {
 });
 
 test.each(['AVRO', 'JSON'] as const)(
-  'lists the fields of %s types that are reachable through 2^40 different paths',
+  'limits the field list of a %s schema whose nested types would expand to 2^40 fields',
   async (kind) => {
     await register(`paths-${kind}`, kind, buildChainedTypesSchema(kind, 40, 2));
     expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);

@@ -17,7 +17,7 @@ export type SchemaRegistryOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly host: string;
-  /** The plain HTTP port. 0 selects a free port, and null serves only the secured address. */
+  /** The plain HTTP port. 0 selects a free port. If null, only the `secured` listener is opened. */
   readonly port: number | null;
   /** The client id of the registry's own requests. Defaults to `schema-registry`. */
   readonly clientId?: string | undefined;
@@ -33,7 +33,7 @@ export type SecuredRegistryListener = {
 };
 
 export class SchemaRegistry {
-  /** The `schemas.*` endpoints that the page uses. */
+  /** The `schemas.*` endpoints that the UI uses. */
   readonly handlers: SchemaHandlers;
   readonly #options: SchemaRegistryOptions;
   readonly #client: ClusterClient;
@@ -67,7 +67,7 @@ export class SchemaRegistry {
     );
   }
 
-  /** Stops the registry. If `start` is still in progress, it rejects. */
+  /** Stops the registry. A `start` call that is still waiting for the `_schemas` topic rejects. */
   async close(): Promise<void> {
     const closed = this.#logged.close();
     await Promise.all(this.#servers.map((server) => server.close()));

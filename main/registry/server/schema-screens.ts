@@ -155,7 +155,7 @@ function toSubmittedSchema({ kind, text, references }: InputOf<'schemas.check'>)
   return { schema: text, schemaType: kind, references, metadata: null, id: null, version: 0 };
 }
 
-/** Converts RegistryError to ClusterError, so that the page shows it like any other cluster error. */
+/** Converts RegistryError to ClusterError, so that the UI shows it like any other cluster error. */
 function withClusterErrors(handlers: SchemaHandlers): SchemaHandlers {
   const entries = Object.entries(handlers).map(([name, handler]) => [
     name,

@@ -1,4 +1,4 @@
-// Tests that a response that would make kafkajs crash the process closes the connection instead.
+// Tests that a malformed response closes the connection instead of reaching kafkajs, where it would crash the process.
 
 import { createServer, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -28,7 +28,7 @@ test.each([
   ['without a complete correlation id', '000000020000', 'a response of 2 bytes'],
   ['with a negative length', 'ffffffff00000000', /-1/],
   ['that exceeds the size limit', '7fffffff00000000', /2147483647/],
-])('closes the connection without emitting a response %s', async (_, hex, message) => {
+])('given a response %s, closes the connection and emits no data', async (_, hex, message) => {
   const { data, error } = await received(Buffer.from(hex, 'hex'));
   expect(data).toBe('');
   expect(error).toMatch(message);

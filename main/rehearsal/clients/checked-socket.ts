@@ -1,6 +1,7 @@
-// A socket for kafkajs that emits only complete responses and closes on a malformed one. kafkajs parses a response's
-// length and correlation id outside of any request, and keeps a partial response across reconnects. An exception thrown
-// there is uncaught and would terminate the process.
+// A socket for kafkajs that emits only complete responses, and closes on a malformed one.
+//
+// kafkajs throws an uncaught exception, which ends the process, if a response's length or correlation id is malformed.
+// A partial response can cause the same, because kafkajs prepends it to the data of its next connection.
 
 import { Socket } from 'node:net';
 import { FrameSplitter } from '../../wire/protocol/framing.ts';

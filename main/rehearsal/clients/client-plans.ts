@@ -9,7 +9,7 @@ export type ProducerKeyPlan =
   | {
       readonly count: number;
       readonly hot?: readonly { readonly key: string; readonly share: number }[] | undefined;
-      /** Spreads each hot key over this many composite keys. */
+      /** Spreads each hot key over this many distinct keys, by appending a suffix to it. */
       readonly suffixes?: number | undefined;
     };
 
@@ -36,7 +36,7 @@ export type GroupPlan = {
   readonly isolation: 'read_uncommitted' | 'read_committed';
   /** auto.offset.reset: where to start when there is no committed offset. */
   readonly offsetReset: 'earliest' | 'latest';
-  /** Processes records as if on another thread, while polling and auto-commit continue. */
+  /** Simulates a consumer that hands records to a worker thread, and keeps polling and auto-committing meanwhile. */
   readonly worksInBackground: boolean;
   /** max.poll.interval.ms, or null for no limit. */
   readonly maxPollIntervalMs: number | null;

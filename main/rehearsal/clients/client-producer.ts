@@ -1,6 +1,6 @@
-// A producer with Kafka's semantics, used for presets, drills and measurements: per-partition batches, linger, sticky
-// and murmur2 partitioning, acks 0, 1 and all, retries and idempotence. It does not support transactions. kafkajs
-// cannot reproduce the presets, because it has no linger and does not batch across sends.
+// A producer that behaves like Kafka's Java producer, for drills and measurements. It supports batching with linger.ms,
+// sticky and murmur2 partitioning, all acks levels, retries and idempotence, but not transactions. kafkajs is not used
+// because it has no linger.ms and does not batch across sends.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
@@ -65,7 +65,7 @@ export class ClientProducer {
   /** Fetches the metadata of the topics. Throws if no broker responds or a topic does not exist. */
   async start(topics: readonly string[]): Promise<void> {
     await prepareCompression(this.#options.settings.compressionType);
-    // A new topic takes a moment to reach every broker.
+    // Poll, because the metadata of a new topic takes a moment to reach every broker.
     await pollUntil(this.#options.runtime.clock, async () => {
       await this.#client.refresh(topics);
       return topics.every((topic) => this.#client.topic(topic) !== null);
@@ -83,8 +83,8 @@ export class ClientProducer {
   }
 
   /**
-   * Queues a record and later calls `settled` exactly once, with the offset or the error. Returns false without queuing
-   * the record while buffer.memory is full (await `room`) or after `close`.
+   * Queues a record, and later calls `settled` exactly once with its offset or error. Returns false without queuing the
+   * record if the producer is closed or buffer.memory is full. In the latter case, await `room()` and try again.
    */
   send(record: ProducerRecord, settled: SendCallback | null = null): boolean {
     if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;

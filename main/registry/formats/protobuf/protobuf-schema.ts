@@ -36,7 +36,10 @@ class ProtobufSchema implements ParsedSchema {
     return Buffer.from(protoFileToDescriptor(this.#file, this.#names)).toString('base64');
   }
 
-  /** Concatenates the file and its references. The main file comes first, because message indexes refer to it. */
+  /**
+   * Returns the text of this file followed by the files that it references. This file must come first, because the
+   * message indexes in a record's payload refer to it.
+   */
   standalone(): string {
     // Give every referenced file a `syntax` line, which marks where a file starts in the concatenated text.
     const references = this.#references.map((file) => ({ ...file, syntax: file.syntax ?? 'proto2' }));

@@ -17,7 +17,7 @@ export type BrokerBackedAuthenticatorOptions = {
 };
 
 /**
- * Successful logins are cached, because serializers send the password with every request and a broker login takes
+ * How long a successful login is cached. Serializers send the password with every request, and each broker login takes
  * milliseconds.
  */
 const loginCacheTtlMs = 60_000;
@@ -25,8 +25,8 @@ const cachedLoginsMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
 /**
- * The SASL mechanisms to try, in order. PLAIN is last because it is rarely needed: only users defined on the command
- * line have PLAIN credentials, and those users also have SCRAM credentials.
+ * The SASL mechanisms to try, in order. PLAIN is last because every user with PLAIN credentials normally has SCRAM
+ * credentials too.
  */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 

@@ -13,7 +13,7 @@ afterEach(() => server.close());
 
 type Answer = { readonly status: number | undefined; readonly type: string | undefined; readonly body: unknown };
 
-/** Uses node:http, because `fetch` adds headers of its own. */
+/** Sends a request with node:http, because `fetch` would add headers of its own. */
 function ask(headers: Record<string, string>, body = '', method = 'POST'): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const sent = request({ port: server.port, host: '127.0.0.1', path: '/subjects', method, headers }, (response) => {
@@ -35,7 +35,7 @@ test.each([
   [{ accept: 'application/json' }, 'application/json'],
   [{ accept: 'text/html, application/vnd.schemaregistry+json;q=0.5' }, 'application/vnd.schemaregistry+json'],
   [{ accept: 'application/json;q=0.5, application/vnd.schemaregistry.v1+json' }, ours],
-])('responds to %j with content type %s', async (headers, type) => {
+])('responds to the request headers %j with the content type %s', async (headers, type) => {
   expect(await ask(headers)).toMatchObject({ status: 200, type });
 });
 

@@ -1,5 +1,5 @@
-// The registry's HTTP server: content negotiation, request bodies and error responses. It rejects requests from web
-// pages and for non-local host names.
+// The registry's HTTP server. It handles content negotiation, request bodies and error responses. It rejects requests
+// that come from a web page or name a non-local host.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ServerOptions } from 'node:https';
@@ -18,7 +18,7 @@ export type HttpServerOptions = {
   readonly port: number;
   /** If set, the server uses HTTPS. */
   readonly tls?: ServerOptions | null;
-  /** If set, called with the Authorization header before each request. */
+  /** If set, called with each request's Authorization header. It rejects the request by throwing. */
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
 
@@ -29,13 +29,13 @@ const responseTypes = [
 ] as const;
 const requestTypes: readonly string[] = [...responseTypes, 'application/octet-stream'];
 /**
- * The maximum size of a request body. It exceeds Kafka's default maximum message size, which is the effective limit on
- * a schema.
+ * The maximum size of a request body. In practice, a schema is limited by the `_schemas` topic's maximum message size,
+ * which is smaller by default.
  */
 const bodyBytesMax = 4 * 1024 * 1024;
 /**
- * Host names that are accepted in the Host header. They cannot be public domains, so a remote web page cannot use them
- * for DNS rebinding.
+ * The host names, besides IP addresses, that are accepted in the Host header. None of them can be a public domain, so a
+ * remote web page cannot use them for DNS rebinding.
  */
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 

@@ -5,8 +5,8 @@ import type { WriteDecision } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
 /**
- * Performs a registry write. It runs the `decide` callback after all earlier writes have finished, and resolves once
- * the callback's records are in the `_schemas` topic.
+ * Performs a registry write. It calls `decide` once all earlier writes have finished, and appends the records that
+ * `decide` returns to the `_schemas` topic.
  */
 export type RegistryWriter = <RouteResponse>(decide: () => WriteDecision<RouteResponse>) => Promise<RouteResponse>;
 

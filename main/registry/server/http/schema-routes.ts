@@ -34,7 +34,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
       method: 'GET',
       path: '/schemas',
       answer: (call) => {
-        // Unlike /subjects, this route lists only the default context unless a prefix is given.
+        // List only the default context if no prefix is given. /subjects differs: it then lists all contexts.
         const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);

@@ -27,8 +27,8 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
       path: '/subjects/{subject}/versions',
       answer: (call) => {
         const subject = subjectOf(call);
-        // This call only checks that the subject exists, and throws if it does not. An existing subject may still have
-        // no versions that match the filter.
+        // Called only to throw "subject not found". An existing subject with no versions that match the filter returns
+        // an empty list instead.
         registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
         const isNegative = call.isSet('deletedAsNegative');
         const versions = state.versions(subject, isNegative ? 'all' : call.filter);
@@ -67,7 +67,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/referencedby',
       answer: (call) => {
-        // Include soft-deleted versions, since their references explain why a permanent delete fails.
+        // Accept a soft-deleted version too, so that a user can find the references that block its permanent deletion.
         const { subject, version } = registry.versionOf(subjectOf(call), call.version, true);
         const ids = state.referringTo(subject, version, call.filter).map(({ id }) => id);
         return call.page([...new Set(ids)].sort((a, b) => a - b));

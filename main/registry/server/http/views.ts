@@ -41,8 +41,8 @@ export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...chan
 }
 
 /**
- * Builds the response to a config update. It names the level `compatibility`, as the request does, instead of
- * `compatibilityLevel`.
+ * Builds the response to a config update. In this response, the `compatibilityLevel` field is named `compatibility`, as
+ * it is in the request.
  */
 export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): PrintableJson {
   const entries = Object.entries(orderConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));

@@ -1,9 +1,9 @@
 // Reads and writes the `_schemas` topic over the Kafka protocol, as its only writer.
 //
-// A batch whose outcome is unknown is retried with the same producer id and sequence until the outcome is known. A
-// broker that already has the batch does not append it twice, and no later batch can overtake it. Each new schema id
-// and version is therefore chosen from what the log really contains. Without this, a delayed write could give one id or
-// version to two schemas.
+// If a produce request gets no response, its batch is retried with the same producer id and sequence until the outcome
+// is known. Idempotence prevents a duplicate, and the next batch waits. New schema ids and versions are therefore
+// always chosen from what the log really contains. Otherwise a delayed write could give the same id or version to two
+// schemas.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../../cluster/cluster-error.ts';
@@ -41,8 +41,8 @@ const retryMs = 50;
 const fetchBytesMax = 4 * 1024 * 1024;
 
 /**
- * Errors that mean that the broker has lost this producer's state or its earlier records. After one of them, the batch
- * has not been appended.
+ * Errors that mean that the broker no longer recognizes this producer's id or sequence. The batch was not appended, so
+ * it is safe to retry with a new producer id.
  */
 const producerLost: readonly number[] = [
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -99,7 +99,8 @@ export class SchemaLog {
       this.#replay.apply(texts.map((text) => ({ ...text, timestamp })));
       this.#endOffset += records.length;
     } else {
-      // Another writer appended records, or the log's tail was lost when all brokers failed at once. Rebuild the state.
+      // The batch did not land at the expected offset. Either another writer appended records, or the log lost its tail
+      // when all brokers failed at once. Rebuild the state from the log.
       await this.#reload();
     }
   }
@@ -180,10 +181,10 @@ export class SchemaLog {
   }
 
   /**
-   * Whether the leader's high watermark is up to date. A new leader starts with an old high watermark, which hides
-   * acknowledged records until its followers have fetched. Replaying only up to that offset would drop schemas and
-   * reuse their ids. The check sends ListOffsets, which the leader rejects until its high watermark has caught up
-   * (KIP-207).
+   * Whether the leader's high watermark is up to date. The check is a ListOffsets request, which a new leader rejects
+   * until its high watermark has caught up (KIP-207).
+   *
+   * Until then, a fetch omits some acknowledged records. A replay would miss those schemas and reuse their ids.
    */
   async #isHighWatermarkCurrent(): Promise<boolean> {
     const leader = this.#client.leaderOf(schemasTopic, 0);
@@ -225,7 +226,7 @@ export class SchemaLog {
       }
       nextOffset = batch.nextOffset;
     }
-    // Compaction may have removed all records up to the high watermark.
+    // If the fetch returned no batches, compaction has removed them all, so skip to the high watermark.
     return {
       records,
       nextOffset: nextOffset === fetchOffset ? found.highWatermark : nextOffset,

@@ -43,8 +43,8 @@ export function findCompatibilityConflict(
 }
 
 /**
- * Formats a compatibility conflict for an HTTP response. Tools parse the `errorType` field, whereas the rest of the
- * text is for people.
+ * Formats a compatibility conflict as the `messages` of an HTTP response, in the format of Confluent's registry. Tools
+ * parse `errorType`, so it must keep Confluent's values.
  */
 export function formatConflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {

@@ -88,8 +88,8 @@ function withoutSettings(state: RegistryState, subject: string): readonly Regist
 }
 
 /**
- * Throws if another schema references this version. References from the subject named in `except` are ignored, because
- * that whole subject is being deleted.
+ * Throws if another schema references this version. For a permanent deletion, references from soft-deleted schemas
+ * count too. `except` names a subject whose references are ignored because it is being deleted as a whole.
  */
 function requireUnreferenced(
   state: RegistryState,

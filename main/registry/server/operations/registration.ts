@@ -25,12 +25,12 @@ import {
 
 /** A schema as a client sends it. */
 export type SubmittedSchema = {
-  /** The schema text. If it is empty, the latest version's schema is reused. */
+  /** The schema text. If it is empty, the new version reuses the text of the subject's latest version. */
   readonly schema: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: SchemaMetadata | null;
-  /** The id that the client requests, which is allowed only in IMPORT mode. */
+  /** The schema id that the client requests, or null. Only the IMPORT and FORWARD modes accept one. */
   readonly id: number | null;
   /** The version that the client requests, or 0 if it did not specify one. */
   readonly version: number;
@@ -44,8 +44,8 @@ type Prepared = {
 };
 
 /**
- * The name of the metadata property that holds a schema's version. It is used once a client has specified a version
- * explicitly.
+ * The metadata property that holds a schema's version number. It is added when a client requests a specific version,
+ * and later versions inherit it.
  */
 const versionProperty = 'confluent:version';
 
@@ -72,8 +72,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // Search again with the latest version's metadata, because a schema that is registered without metadata inherits
-    // that of its predecessor.
+    // A schema that was registered without metadata inherited the previous version's. Search again with the latest
+    // version's metadata added.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
@@ -95,7 +95,8 @@ export class SchemaRegistrationService {
   ): WriteDecision<RegisteredSchema> {
     requireValidSubject(subject);
     const config = resolveEffectiveConfig(this.#state, subject);
-    // An already registered schema is returned in any mode, including READONLY.
+    // Look for an existing registration before checking the mode, so that registering a known schema succeeds even in
+    // READONLY mode.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
       const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
       if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
@@ -207,8 +208,8 @@ export class SchemaRegistrationService {
   }
 
   /**
-   * Returns tombstones for the subject's older, soft-deleted versions that have the same id as a new version. Versions
-   * that another schema references are kept.
+   * When a soft-deleted schema is registered again, returns tombstones that permanently delete its old versions in this
+   * subject. A version that another schema references is kept.
    */
   #replaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
     return this.#state

@@ -1,5 +1,5 @@
-// The registry's logic without its log or HTTP server. Pure: a write returns a WriteDecision, whose records must be
-// stored before its response is sent.
+// The registry's logic, independent of the `_schemas` topic and of HTTP. A write operation changes nothing itself: it
+// returns the records to store and the response to send afterwards. Pure.
 
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
@@ -43,9 +43,11 @@ export class Registry {
   }
 
   /**
-   * Returns all versions that have this schema id. Ids are scoped to a context, which `subject` selects. If `subject`
-   * is empty, the default context is used. If it is a name without a context, the context in which that subject has the
-   * id is preferred.
+   * Returns all versions that have this schema id. Ids are unique only within a context, and `subject` selects the
+   * context:
+   * - `:.staging:orders` selects `.staging`.
+   * - `orders` selects the first context in which `orders` has this id, or else the default context.
+   * - An empty string selects the default context.
    */
   findById(id: number, subject: string): readonly SchemaVersion[] {
     const name = splitSubject(subject);
@@ -59,19 +61,19 @@ export class Registry {
     return [...versions.filter(isNamed), ...versions.filter((version) => !isNamed(version))];
   }
 
-  /** Like `findById`, but throws if there is none. */
+  /** Like `findById`, but throws RegistryError if no version has the id. */
   withId(id: number, subject: string): readonly SchemaVersion[] {
     const versions = this.findById(id, subject);
     if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
     return versions;
   }
 
-  /** Returns one version from each context that has this GUID. */
+  /** Returns the versions that have this GUID, at most one per context. */
   findByGuid(guid: string): readonly SchemaVersion[] {
     return this.state.contexts().flatMap((context) => this.state.withGuid(context, guid.toLowerCase()).slice(0, 1));
   }
 
-  /** Like `findByGuid`, but throws if there is none. */
+  /** Like `findByGuid`, but throws RegistryError if no version has the GUID. */
   withGuid(guid: string): readonly SchemaVersion[] {
     const versions = this.findByGuid(guid);
     if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with GUID ${guid}`);

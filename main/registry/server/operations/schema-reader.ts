@@ -51,7 +51,7 @@ export class SchemaReader {
 
   parseVersion(version: SchemaVersion): ParsedSchema {
     const parsed = this.#parsed.get(version) ?? this.parse(version, false);
-    // Reinsert the entry, so that the least recently used one stays first.
+    // Move the entry to the end of the map, so that the least recently used entry is first.
     this.#parsed.delete(version);
     this.#parsed.set(version, parsed);
     const [oldest] = this.#parsed.keys();

@@ -25,8 +25,8 @@ const defaultMode = 'READWRITE';
 export type WriteDecision<Result> = { readonly records: readonly RegistryRecord[]; readonly answer: Result };
 
 /**
- * Returns the scopes in which a setting is looked up, in order: the subject, the subject's context, and the global
- * context. Null represents the default context.
+ * Returns the keys under which a setting is looked up, in order: the subject, its context, and the `.__GLOBAL` context.
+ * The key of the default context is null.
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : subjectContext(subject);
@@ -34,8 +34,10 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
 }
 
 /**
- * Returns the effective config, which always has a compatibility level. A subject's own config inherits most unset
- * fields from the global config. An unset compatibility level is the exception, and falls back to BACKWARD.
+ * Returns the config that applies to a subject, or to the whole registry if `subject` is null.
+ *
+ * A subject without a config of its own uses that of its context or the global one. A subject with its own config
+ * inherits some unset fields from the global config, but not the compatibility level, which then defaults to BACKWARD.
  */
 export function resolveEffectiveConfig(
   state: RegistryState,
@@ -144,7 +146,8 @@ export function updateMode(
   }
   const records: RegistryRecord[] = [];
   if (mode === 'IMPORT' && resolveEffectiveMode(state, subject) !== 'IMPORT' && !force) {
-    // Imported ids and versions must not collide with existing ones.
+    // IMPORT mode requires that no schemas exist, because imported ids and versions could collide with theirs. Reject
+    // live schemas, and permanently delete soft-deleted ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
       const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import beside them`;
@@ -161,7 +164,7 @@ export function updateMode(
   return { records: [...records, { type: 'mode', subject, value: mode }], answer: mode };
 }
 
-/** Deletes a mode setting. `recursive` also removes the modes of all subjects in the context. */
+/** Deletes a mode setting. If `subject` names a context, `recursive` also deletes the modes of the subjects in it. */
 export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): WriteDecision<string> {
   const mode = state.mode(subject);
   if (mode === null && subject !== null) {

@@ -9,7 +9,7 @@ type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { reado
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
-/** A marker byte that distinguishes an empty component of the hash input from an absent one. */
+/** Added to the hash when an optional part is present, so that empty metadata and no metadata hash differently. */
 const presenceMarker = Buffer.of(1);
 
 export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {

@@ -56,7 +56,9 @@ export type StoredConfig = {
   readonly overrideMetadata?: SchemaMetadata;
 };
 
-/** A record of the `_schemas` topic. A null `subject` means the global setting, and a null `value` is a tombstone. */
+/**
+ * A record of the `_schemas` topic. A null `subject` refers to the whole registry, and a null `value` is a tombstone.
+ */
 export type RegistryRecord =
   | { readonly type: 'schema'; readonly subject: string; readonly version: number; readonly value: StoredSchema | null }
   | { readonly type: 'config'; readonly subject: string | null; readonly value: StoredConfig | null }

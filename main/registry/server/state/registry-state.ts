@@ -84,8 +84,8 @@ export class RegistryState {
   }
 
   /**
-   * Returns the subjects that a setting for `name` covers: that subject itself, or all subjects of a context if `name`
-   * names only a context. Null means the default context.
+   * Returns the existing subjects that `name` covers. A subject name covers only that subject. A context name such as
+   * `:.staging:` covers all subjects in the context, and null covers those in the default context.
    */
   subjectsUnder(name: string | null): readonly string[] {
     const { context, subject } = splitSubject(name ?? '');

@@ -31,8 +31,8 @@ export class AssignmentState {
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
   /**
-   * The partitions passed to a `take` call that has not succeeded yet, or null. `retryPending` passes them to `take`
-   * again.
+   * The new assignment while `take` is still applying it or after `take` has failed, and null otherwise. `retryPending`
+   * tries it again.
    */
   #pending: readonly number[] | null = null;
 
@@ -134,8 +134,8 @@ export class AssignmentState {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // If the group has a max.poll.interval.ms, commit the positions saved at the last poll, as Kafka's auto-commit
-    // does. Otherwise commit the current fetch positions.
+    // In a group with max.poll.interval.ms, commit only up to the last poll, as Kafka's auto-commit does. Other groups
+    // do not model polls, and commit their current fetch positions.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,

@@ -20,7 +20,7 @@ test('a new cooperative member receives its partitions only after their owners h
   expect(second.get('b')).toEqual([2, 3]);
 });
 
-test('when a cooperative member dies, the others keep their partitions and share the dead member’s', () => {
+test('when a member dies, cooperative-sticky moves only that member’s partitions', () => {
   const assignment = assignCooperatively([member('a', 0, 1), member('b', 2, 3)], 6);
   expect(assignment.get('a')).toEqual([0, 1, 4]);
   expect(assignment.get('b')).toEqual([2, 3, 5]);

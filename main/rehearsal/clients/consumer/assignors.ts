@@ -4,7 +4,6 @@
 
 export type AssignorMember = { readonly memberId: string; readonly owned: readonly number[] };
 
-/** Partitions by member. */
 export type PartitionsByMember = ReadonlyMap<string, readonly number[]>;
 
 export function assignRange(members: readonly AssignorMember[], partitionCount: number): PartitionsByMember {

@@ -1,5 +1,5 @@
-// The KIP-848 group protocol. The coordinator computes the assignment, and each heartbeat reports the owned partitions
-// and moves the member one step towards its target. There is no group-wide synchronization barrier.
+// The consumer side of the KIP-848 group protocol. The coordinator computes the assignment, and moves each member
+// towards it through heartbeats. Unlike in the classic protocol, members do not wait for each other.
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { partitionsText } from './member-marks.ts';
@@ -33,7 +33,8 @@ export class ConsumerMembership implements GroupMembership {
       session.memberId ||= Buffer.from(random.bytes(16)).toString('base64url');
       await refreshTopicMetadata(this.#options);
     }
-    // Report the owned partitions only when they have changed.
+    // Send the owned partitions only when joining or after a change. Null tells the coordinator that they are
+    // unchanged.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
     const response = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
     session.check(response.errorCode);
@@ -52,7 +53,10 @@ export class ConsumerMembership implements GroupMembership {
     addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
   }
 
-  /** Only schedules a heartbeat. Under KIP-848 the coordinator detects new partitions itself. */
+  /**
+   * Triggers an immediate heartbeat. Nothing more is needed, because under KIP-848 the coordinator detects new
+   * partitions itself.
+   */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;
   }
