@@ -26,8 +26,8 @@ export class MetadataLogDecoder {
   }
 
   /**
-   * Calls `visit` for each record from `fromOffset` on, and stops at the first batch that reaches `endOffset`.
-   * NoOpRecords and unknown records are skipped. Returns the next offset to read.
+   * Calls `visit` for each record from `fromOffset` on, except NoOpRecords. Stops at the first batch that reaches
+   * `endOffset`, and returns the next offset to read.
    */
   read(bytes: Buffer, fromOffset: number, endOffset: number, visit: (entry: MetadataLogEntry) => void): number {
     let next = fromOffset;

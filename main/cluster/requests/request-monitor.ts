@@ -1,6 +1,6 @@
-// Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. A broker
-// reports requests for only a few seconds after each command to do so, and the monitor therefore repeats the command
-// periodically while there are subscribers.
+// Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. Brokers stop
+// reporting after a few seconds unless they are told to continue, so the monitor renews that command while there are
+// subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -27,7 +27,10 @@ export type RequestSubscriptions = {
 export type RequestMonitorOptions = {
   readonly clock: Clock;
   readonly audience: () => RequestSubscriptions;
-  /** Makes all brokers report requests for the next `forMs`. 0 stops reporting. */
+  /**
+   * Makes all brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0 stops
+   * reporting.
+   */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
   readonly push: (to: keyof RequestSubscriptions, payload: RequestsPush) => void;
@@ -40,7 +43,7 @@ const leaseMs = 3 * pushIntervalMs * pushesPerRenewal;
 /** Limit on the total size of all stored frames, in Base64 characters. */
 const storedCharactersMax = 32 * 1024 * 1024;
 const recentMax = 2000;
-/** The number of newest requests that are searched for a retry when a failure is reported. */
+/** When a request fails, this many of the newest requests are searched for its retry. */
 const retrySearchMax = 500;
 
 type Stored = {
@@ -190,8 +193,8 @@ export class RequestMonitor {
   }
 
   /**
-   * Finds an already stored Produce request that retries the given failed one. Brokers report independently, so the
-   * retry on one broker can be reported before the failure on another.
+   * Looks for the retry of a failed Produce request among the stored requests. Brokers report independently, so the
+   * retry can be reported before the failure.
    */
   #findReportedRetry({ view: failed, apiKey, fingerprints }: Stored): Stored | null {
     if (apiKey !== ApiKey.Produce) return null;
@@ -213,7 +216,6 @@ export class RequestMonitor {
   }
 
   #forget({ view, request, answer }: Stored): void {
-    // Subtract the size only if the request is still stored.
     if (this.#stored.delete(view.id))
       this.#storedCharacters -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
   }

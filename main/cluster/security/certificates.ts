@@ -28,7 +28,7 @@ export type Certificate = {
 
 export type ValidityPeriod = { readonly startsMs: number; readonly endsMs: number };
 
-/** ECDSA P-256 is supported by every TLS client, and has fast key generation and cheap handshakes. */
+/** ECDSA P-256 is widely supported by TLS clients, and has fast key generation and cheap handshakes. */
 const keyAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const serialBytes = 16;
 

@@ -15,13 +15,13 @@ export type SecuredAccess = {
    */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
   /**
-   * If set, connections between brokers and controllers are secured like client connections. The nodes' shared
-   * `password` is generated when the cluster is created.
+   * If set, connections between nodes (brokers and controllers) use the same security protocol as client connections.
+   * `password` is generated once and shared by all nodes.
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
   /**
-   * If true, the secured listener is the only way for clients to connect. The plaintext listener is reserved for
-   * Highwater, and other users of this machine cannot reach it.
+   * If true, clients must use the secured listener. The plaintext listener is then reserved for Highwater itself, and
+   * other users of this machine cannot reach it.
    */
   readonly isOnlyWay?: boolean | undefined;
 };
@@ -106,9 +106,8 @@ function listenerDefaults(
           ...(hasUserConfiguredStore(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // Set `ssl.client.auth` with the listener prefix, because a SASL_SSL listener ignores the unprefixed setting.
-          // If inter-node traffic is secured without SASL, the default is `requested`, because brokers then
-          // authenticate with their certificates.
+          // Use the listener prefix, because a SASL_SSL listener ignores the unprefixed `ssl.client.auth`. The default
+          // is `requested` if brokers identify themselves to each other with certificates instead of SASL.
           [`${listener}.ssl.client.auth`]:
             tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
         }),
@@ -116,8 +115,9 @@ function listenerDefaults(
 }
 
 /**
- * Returns the security properties of the controller listener, on which nodes must always authenticate. It uses PLAIN
- * because SCRAM credentials are in the metadata log, which a starting controller has not read yet.
+ * Returns the properties that make nodes authenticate on the controller listener, with SASL or else with certificates.
+ * The SASL mechanism is PLAIN, because a starting controller has not yet read the SCRAM credentials from the metadata
+ * log.
  */
 function controllerDefaults({ users }: SecuredAccess, password: string | undefined): Record<string, string> {
   const listener = 'listener.name.controller';
@@ -130,7 +130,10 @@ function controllerDefaults({ users }: SecuredAccess, password: string | undefin
   };
 }
 
-/** Returns the default `super.users`: the app, which is anonymous on the plaintext listener, and the nodes. */
+/**
+ * Returns the default `super.users`. It contains `User:ANONYMOUS`, because Highwater itself uses the plaintext
+ * listener. If inter-node traffic is secured, it also contains the nodes' principal.
+ */
 export function defaultSuperUsers(secured: SecuredAccess | undefined): string {
   const nodes = secured?.users === undefined ? brokerCertificateSubject : nodeUser;
   return secured?.betweenNodes === undefined ? 'User:ANONYMOUS' : `User:ANONYMOUS;User:${nodes}`;
@@ -156,8 +159,8 @@ function hasUserConfiguredStore(
 }
 
 /**
- * Builds the PLAIN JAAS config. This node logs in with `nodePassword`, and accepts the same password from the other
- * nodes.
+ * Builds the JAAS config for SASL/PLAIN, which lists `users` with their passwords. If `nodePassword` is given, nodes
+ * use it to log in to each other.
  */
 function plainJaasConfig(users: Readonly<Record<string, string>>, nodePassword: string | undefined): string {
   const own: Record<string, string> =

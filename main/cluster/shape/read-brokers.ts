@@ -23,8 +23,8 @@ import type { ShapeGaps } from './shape-gaps.ts';
 const fencedFrom = 2;
 const timeoutMs = 30_000;
 /**
- * A voter counts as caught up if it was level with the leader's log end within this time. It is the default of Kafka's
- * controller.quorum.fetch.timeout.ms, and healthy voters fetch at least twice per second.
+ * A voter counts as caught up if it has reached the leader's log end within this time. The value is Kafka's default for
+ * controller.quorum.fetch.timeout.ms. Healthy voters fetch at least twice per second.
  */
 const caughtUpWithinMs = 2000;
 /** The errors of DescribeQuorum when brokers respond but the quorum has no leader. */
@@ -55,8 +55,8 @@ export async function readBrokers(
     }),
   );
   const brokers = new Map(live.map((broker) => [broker.id, broker]));
-  // Ignore a failure of DescribeCluster. It matters only if a broker is down, and the loop over the replica lists below
-  // then reports that broker's rack as unknown.
+  // Ignore a failure of DescribeCluster. Brokers that are down are then still found in the replica lists, but their
+  // racks are unknown.
   const described = await client
     .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
     .catch(() => null);

@@ -19,7 +19,7 @@ import type { ShapeGaps } from './shape-gaps.ts';
 
 const offsetsTopic = '__consumer_offsets';
 const groupsPerRequest = 500;
-/** The bit of the Describe operation in Kafka's sets of authorized operations. */
+/** The bit that represents the Describe operation in an `authorizedOperations` bit field. */
 const describeBit = 1 << 8;
 /**
  * A group id that no consumer uses. Describing it reveals whether the user is authorized to describe arbitrary groups.
@@ -118,8 +118,8 @@ async function readGroupOffsets(
 }
 
 /**
- * Adds an entry to `gaps` if the list of groups may be incomplete. Unless the user may describe the cluster, ListGroups
- * silently omits the groups that the user may not describe.
+ * Adds an entry to `gaps` if the list of groups may be incomplete. Without Describe permission on the cluster,
+ * ListGroups returns only the groups that the user may describe, and reports no error.
  */
 export async function detectHiddenGroups(client: ClusterClient, gaps: ShapeGaps): Promise<void> {
   // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.

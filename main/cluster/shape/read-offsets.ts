@@ -1,4 +1,4 @@
-// Lists one offset for each of many partitions, with few ListOffsets requests to each leader.
+// Looks up offsets for many partitions at once, with batched ListOffsets requests to each leader.
 
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';

@@ -17,7 +17,8 @@ import { ShapeGaps } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
- * The parts of a ClusterShape that `resampleCluster` reads again. Earlier read failures of these parts are discarded.
+ * The parts of a ClusterShape that `resampleCluster` reads again. It discards the earlier `gaps` entries of these
+ * parts.
  */
 const sampledParts: ReadonlySet<ShapePart> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
 
@@ -74,9 +75,9 @@ async function sample(
     );
     return readOffsets(client, queries, { gaps, part: 'offsets' });
   };
-  // Read the log start offsets, then the committed offsets, and then the log end offsets. All three only increase, so
-  // in this order the offset of a group that keeps up lies between the other two. In any other order, the group could
-  // appear to have lost records or to be beyond the log end.
+  // The order of these reads matters: log start offsets, then committed offsets, then log end offsets. All three
+  // advance between requests. In another order, a healthy group could appear to be before the log start or beyond the
+  // log end.
   const starts = await offsetsAt(offsetSpec.earliest);
   const readWallMs = clock.wallMs();
   const groups = await readGroups(client, gaps);

@@ -76,7 +76,8 @@ export async function readTopics(
         .map((fromMetadata): ShapePartition => {
           const key = partitionName(name, fromMetadata.partitionIndex);
           const detailed = described?.get(key);
-          // The ISR and the ELR must come from the same response, because a replica moves from one to the other.
+          // Take the ISR and the eligible leader replicas from the same response, because a replica can move between
+          // the two sets.
           const { partitionIndex, leaderId, replicaNodes, isrNodes } = detailed ?? fromMetadata;
           return {
             partition: partitionIndex,
@@ -154,9 +155,9 @@ async function readSettings(
 }
 
 /**
- * Adds an entry to `gaps` if the list of topics is incomplete. Kafka silently omits the topics that a user may not
- * describe, but returns an authorization error if such a topic is requested by name. `unlisted` names topics that may
- * exist although Metadata did not list them.
+ * Adds an entry to `gaps` if ACLs hide topics from the user. Kafka silently omits hidden topics from the topic list,
+ * but returns an authorization error when one is requested by name. This function therefore requests a made-up name and
+ * the names in `unlisted`.
  */
 export async function detectHiddenTopics(
   client: ClusterClient,

@@ -1,7 +1,7 @@
 // Starts, watches and signals one broker process, without knowing what the broker does.
 //
-// A process goes from `starting` to `running`, and between `running` and `paused` (SIGSTOP, SIGCONT). A requested
-// shutdown leads through `stopping` to `stopped`. Otherwise it ends as `killed` or `crashed`.
+// A process normally goes from `starting` to `running`, and after a shutdown request through `stopping` to `stopped`.
+// SIGSTOP makes it `paused` until SIGCONT. It can also end as `killed` or `crashed`.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { ChildProcess, ExitStatus, Processes } from '../../runtime/processes.ts';
@@ -83,7 +83,7 @@ export class BrokerProcess {
     return this.#child.signal('SIGCONT');
   }
 
-  /** Sends a command to the process. Returns false if it has exited or is paused and cannot act on the command now. */
+  /** Sends a command to the process. Returns false if the process has exited or is paused. */
   send(command: BrokerCommand): boolean {
     return this.#child.send(command) && this.isAlive && this.#state !== 'paused';
   }

@@ -24,8 +24,8 @@ export type ClusterControl = {
   /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;
   /**
-   * Drops the message that a `hold` fault has caught, and breaks its connection. `clearFault` would deliver the message
-   * instead.
+   * Drops the Kafka request or response that a `hold` fault is delaying, and closes its connection. Use `clearFault` to
+   * deliver it instead.
    */
   dropMessage(faultId: string): Promise<void>;
   /** Returns the active faults, oldest first. */

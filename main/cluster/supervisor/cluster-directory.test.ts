@@ -40,7 +40,7 @@ test.each([
   ['profile', 'constructor'],
   ['configs', { a: 1 }],
   ['host', 7],
-])('a topology whose %s is %j is rejected with the file name', (field, value) => {
+])('reading a cluster.json whose %s is %j fails with an error that names the file', (field, value) => {
   const directory = directoryWith('cluster.json', JSON.stringify({ ...topology, [field]: value }));
   expect(() => directory.readTopology()).toThrow(`/d/highwater/cluster.json is damaged: ${field}`);
 });

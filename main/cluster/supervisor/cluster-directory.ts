@@ -1,5 +1,5 @@
-// Manages a cluster's data directory. `DIR/highwater/` holds the topology, the address of the running supervisor and
-// the broker logs. `DIR/node-I/` is the Kafka log directory of broker I.
+// Manages a cluster's data directory, DIR. `DIR/highwater/` holds the topology, the address of the running supervisor
+// and the brokers' application logs. `DIR/node-N/` is the Kafka log directory of broker N.
 
 import { dirname } from 'node:path';
 import * as v from 'valibot';
@@ -33,8 +33,7 @@ const runningSchema = v.object({
   token: v.string(),
   uiUrl: v.nullable(v.string()),
   /**
-   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
-   * of this machine.
+   * The directory for Unix domain sockets. With `--plaintext closed`, these sockets replace the plaintext TCP ports.
    */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
@@ -122,7 +121,7 @@ export class ClusterDirectory {
     return [this.logDir(brokerId), ...others];
   }
 
-  /** Returns the log directories that exist. The first is always included. */
+  /** Returns the broker's log directories that exist on disk. The first one is included even if it does not exist. */
   existingLogDirs(brokerId: number): string[] {
     return this.logDirs(brokerId, logDirsMax).filter((path, index) => index === 0 || this.#disk.isDirectory(path));
   }
@@ -150,9 +149,9 @@ export class ClusterDirectory {
   }
 
   /**
-   * Waits for the brokers of a killed supervisor to exit. They normally exit when their IPC channel closes, but a
-   * frozen broker cannot. Each broker is therefore also sent SIGKILL, provided that its command line shows that the pid
-   * has not been reused.
+   * Ends the broker processes that a killed supervisor left behind. They normally exit when their IPC channel closes,
+   * but a frozen broker cannot. Each is therefore sent SIGKILL, after a check of its command line in case the pid was
+   * reused.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -197,7 +196,7 @@ export class ClusterDirectory {
     }
   }
 
-  /** Runs `change` while no supervisor can use the directory. Throws ClusterError if one is using it. */
+  /** Runs `change` while holding the directory's lock. Throws ClusterError if a supervisor is using the directory. */
   whileLocked(change: () => void): void {
     const lock = this.#takeLock();
     try {

@@ -53,7 +53,7 @@ test('requests are validated by the contract and reach only this cluster', async
   expect(killed).toEqual([2]);
 });
 
-test('a subscription delivers pushes, and closing the server ends it and fails requests', async () => {
+test('subscribers receive pushes, and closing the server ends subscriptions and fails pending requests', async () => {
   const { world, listener, pushes, connect } = await served();
   const { request, subscribe, closed } = await connect();
   const samples: unknown[] = [];
@@ -101,7 +101,7 @@ test('a client without the token is disconnected if it is silent or sends too mu
 test.each([
   ['of protocol 1', [{ ok: false, code: 'REFUSED', message: 'wrong control token' }], 'started by an older version'],
   ['that never replies', [], 'did not respond: no reply within 15 s'],
-])('connecting to a supervisor %s fails with the reason', async (_name, replies, message) => {
+])('connecting to a supervisor %s fails with an error that explains why', async (_name, replies, message) => {
   const { runtime, connect } = await served();
   const { port } = await runtime.network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     const onValue = () => replies.forEach((reply) => writeJsonLine(connection, reply));

@@ -21,8 +21,8 @@ const markerSchema = v.object({
   /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
   isDirectoryOwn: v.boolean(),
   /**
-   * The files that already existed in each directory that is named like a log directory (`node-N`) but has no
-   * `meta.properties`. They are kept when the cluster is deleted.
+   * For each `node-N` directory that existed before the cluster was created, the files that it contained. They are kept
+   * when the cluster is deleted.
    */
   found: v.record(v.string(), v.array(v.string())),
   /**
@@ -56,8 +56,8 @@ export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
 }
 
 /**
- * Builds an ephemeral marker that lists what the directory contains before the cluster is created. Returns null if the
- * directory already holds a Highwater or Kafka cluster, which must not be deleted.
+ * Returns the ephemeral marker to write: the existing one, or a new one that lists the directory's current files.
+ * Returns null if the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
  */
 export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   const marker = readEphemeralMarker(disk, path);

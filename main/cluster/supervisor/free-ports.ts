@@ -10,9 +10,8 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for a free port group starts at a position derived from the time. The position advances once per
- * `rotationIntervalMs` and wraps after about twelve minutes, so a stopped cluster's ports are likely to be still free
- * when it restarts.
+ * The search for a free port group starts at a different group after each such interval, and wraps around after about
+ * twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
  */
 const rotationIntervalMs = 1000;
 /**
@@ -42,7 +41,7 @@ export class FreePortAllocator {
     return this.#ports.splice(0, count);
   }
 
-  /** Reserves the port groups that contain the given ports, which this cluster was allocated in an earlier run. */
+  /** Reserves the port groups that contain `ports`. Call it with the ports that this cluster used in an earlier run. */
   async keep(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);

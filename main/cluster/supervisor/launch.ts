@@ -1,5 +1,5 @@
-// Starts a new or existing cluster from options: checks the ports and locks the directory. The CLI, the app and the
-// embedded API all start clusters here.
+// Prepares a new or existing cluster for starting: locks its directory, and decides its topology and ports. The CLI,
+// the app and the embedded API all use this module.
 
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
@@ -30,7 +30,7 @@ export type LaunchOptions = {
   readonly brokerIds?: readonly number[];
   /** The brokers of a new cluster that are not quorum voters. By default, every broker is a voter. */
   readonly observerIds?: readonly number[];
-  /** Racks, assigned to the brokers in turn. Defaults to the stored racks. */
+  /** The racks, which are assigned to the brokers round-robin. Defaults to the stored racks. */
   readonly racks?: readonly (string | null)[];
   /** The first client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster. */
   readonly port?: number;
@@ -52,21 +52,21 @@ export type LaunchOptions = {
   /** Additional host names for generated certificates. */
   readonly certificates?: { readonly hosts: readonly string[] };
   /**
-   * The host name or address that containers and other machines use to connect. Setting it adds a listener for them. If
-   * it is omitted, only local clients can connect, even if an earlier start of this cluster set it.
+   * The host name or address at which containers and other machines reach the cluster. Setting it adds a listener for
+   * them. It must be given on every start, or only local clients can connect.
    */
   readonly advertise?: string;
   /** Defaults to 60 s. */
   readonly startTimeoutMs?: number;
-  /** Called when a broker exits unexpectedly. */
+  /** Called when a broker exits unexpectedly after the cluster has started. */
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
-  /** True only when the clone builder starts the cluster. Without it, starting an unfinished clone fails. */
+  /** Allows starting a clone that is not completely built yet. Only the clone builder sets it. */
   readonly buildsClone?: boolean;
   /**
-   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
-   * of this machine. It is created only if needed.
+   * The directory for Unix domain sockets, which replace the plaintext TCP ports with `--plaintext closed`. It is
+   * created only if needed.
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;
@@ -181,7 +181,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredAccess(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // If `isOnlyWay: false` is the only security setting, the cluster needs no secured listener.
+  // `--plaintext open` without any other security option does not need a secured listener.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {

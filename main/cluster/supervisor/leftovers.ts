@@ -22,7 +22,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();
     } catch (error) {
-      // The cluster is still running, belongs to another user, or is being deleted by another process.
+      // Skip a cluster that is still running, belongs to another user, or is being deleted by another process.
       if (!(error instanceof ClusterError) && !(error instanceof DiskError)) throw error;
     }
   }

@@ -54,10 +54,7 @@ export function listHighwaterFiles(disk: Disk, path: string): string[] {
   return ownNames.flatMap((each) => ownFiles(disk, path, each)).map((file) => file.slice(path.length + 1));
 }
 
-/**
- * Deletes Highwater's files except those in `kept`, whose paths are relative to `path`, as `listHighwaterFiles` returns
- * them.
- */
+/** Deletes Highwater's files, except those in `kept`. The paths in `kept` are relative to `path`. */
 export function removeHighwaterFolder(disk: Disk, path: string, kept: readonly string[] = []): void {
   for (const file of listHighwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
   for (const { folder } of ownNames) removeIfEmpty(disk, `${path}/${folder}`);

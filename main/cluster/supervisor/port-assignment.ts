@@ -1,4 +1,5 @@
-// Assigns ports to brokers, including brokers added later. Ports are stored, user-specified or picked from free ones.
+// Assigns ports to brokers, including brokers that are added later. A port comes from the stored topology, from the
+// user's options, or from a search for free ports.
 
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -63,8 +64,8 @@ export async function assignBrokerPorts(
 }
 
 /**
- * Assigns an id and ports to a broker that is added as a non-voter. The broker gets the ports that follow those of the
- * existing brokers if they are free, and otherwise any free ports.
+ * Assigns an id and ports to a new non-voting broker. It prefers the ports right after those of the existing brokers,
+ * and falls back to any free ports.
  */
 export async function assignAddedBrokerPorts(
   { network, free }: PortSources,
@@ -102,12 +103,12 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
 }
 
 /**
- * Returns the distance between a broker's client port and the cluster's first port. The initial brokers get consecutive
- * ports, whatever their ids. The port of an added broker is derived from its id, so that removing one broker does not
- * change the ports of the others.
+ * Returns a broker's client port minus the cluster's first port. The initial brokers get consecutive ports, whatever
+ * their ids. An added broker's port follows from its id, so that removing one broker does not change the ports of the
+ * others.
  *
- * In a clone, non-voting brokers can have ids that are below or far above the voters' ids. In that case, every broker's
- * port is derived from its position in the list instead.
+ * A clone copies its broker ids from another cluster, so they may not fit this scheme. All ports then follow from the
+ * brokers' positions in the list.
  */
 function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
   const initialIds = brokers.filter((each) => each.isObserver !== true).map((each) => each.id);
@@ -160,8 +161,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns a port for the schema registry. `known` is the port from the previous run, if any. To get the registry's
- * secured port instead, pass its plaintext port as `plain`.
+ * Returns a port for the schema registry. `known` is the requested or stored port, if any. If `plain` (the registry's
+ * plaintext port) is given, the function returns the registry's secured port.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,

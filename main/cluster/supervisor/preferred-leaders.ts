@@ -50,8 +50,8 @@ export class PreferredLeaderElection {
   async #run(): Promise<void> {
     const { clock } = this.#runtime;
     const deadlineMs = clock.monotonicMs() + electionTimeoutMs;
-    // The partitions that still need an election. The set is determined by the first poll and can only shrink, so
-    // leader changes that happen after the restart are not reverted.
+    // The partitions that still need an election. The first poll fills this set, and it only shrinks afterwards, so
+    // that later leader changes are not undone.
     let pending: ReadonlySet<string> | null = null;
     for (let pollMs = firstPollMs; !this.#isCancelled && clock.monotonicMs() < deadlineMs; pollMs *= 1.3) {
       try {

@@ -1,6 +1,5 @@
 // Timing profiles. `kafka` keeps Kafka's default timeouts. `laptop` shortens the timeouts that a user has to wait for,
-// so that a drill takes one second instead of ten. Settings that are not listed here keep Kafka's defaults in both
-// profiles.
+// so that a failover takes about one second instead of ten.
 
 export type ProfileName = 'laptop' | 'kafka';
 
@@ -11,15 +10,16 @@ const laptop: Readonly<Record<string, string>> = {
   'controller.quorum.fetch.timeout.ms': '600',
   'controller.quorum.election.backoff.max.ms': '200',
   'controller.quorum.request.timeout.ms': '1000',
-  // An idle cluster appends a no-op record to the metadata log at this interval. Each append costs three fsyncs.
+  // An idle cluster appends a no-op record to the metadata log at this interval. It is longer than Kafka's default,
+  // because each append costs three fsyncs.
   'metadata.max.idle.interval.ms': '5000',
   'replica.lag.time.max.ms': '2000',
-  // With 600 ms, idle replica fetches coincide with heartbeats and quorum polls (half the quorum fetch timeout), so an
-  // idle broker wakes three times per second instead of eight.
+  // 600 ms is a multiple of the 300 ms interval of heartbeats and quorum fetches. These timers then fire together, so
+  // an idle broker wakes up three times per second instead of eight.
   'replica.fetch.wait.max.ms': '600',
   'group.initial.rebalance.delay.ms': '200',
-  // Members of consumer (KIP-848), share and streams groups learn of a rebalance from heartbeats, so each step of a
-  // rebalance takes one heartbeat interval.
+  // Shorten the heartbeat intervals of consumer (KIP-848), share and streams groups, because each step of their
+  // rebalances takes one heartbeat.
   'group.consumer.min.heartbeat.interval.ms': '500',
   'group.consumer.heartbeat.interval.ms': '500',
   'group.consumer.min.session.timeout.ms': '5000',

@@ -154,7 +154,7 @@ test('cluster-level reports are forwarded to the supervisor', () => {
   expect(forwarded).toEqual(['faultsApplied']);
 });
 
-test('powerLoss() is rejected for a paused broker, and stop() for a broker that has exited', async () => {
+test('losePower() fails for a paused broker, and stop() fails for a broker that has exited', async () => {
   const child = start();
   child.say(running);
   broker.pause();

@@ -33,7 +33,7 @@ export type SupervisedBrokerOptions = {
   readonly place: TopologyBroker;
   readonly clock: Clock;
   readonly processes: Processes;
-  /** Path of the bundled broker process. */
+  /** The path of the bundled script that the broker process runs. */
   readonly script: string;
   readonly logFile: string;
   /** Time allowed for the broker to start serving. */
@@ -87,9 +87,7 @@ export class SupervisedBroker {
     };
   }
 
-  /**
-   * Sends a command to the broker. Returns false if it is not running, or is paused and cannot act on the command now.
-   */
+  /** Sends a command to the broker. Returns false if the broker is down or paused. */
   send(command: BrokerCommand): boolean {
     return this.#process?.send(command) === true;
   }
@@ -146,8 +144,8 @@ export class SupervisedBroker {
   }
 
   /**
-   * Performs a controlled shutdown. If the process stops making progress, kills it and rejects with ClusterError,
-   * unless its data is about to be deleted anyway.
+   * Performs a controlled shutdown, and kills the process if it stops making progress. A kill makes the method reject
+   * with ClusterError, unless `isDataKept` is false.
    */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();
@@ -262,7 +260,7 @@ export class SupervisedBroker {
     for (const wake of waiters) wake();
   }
 
-  /** Waits for the exit. Kills the process after `timeoutMs` without progress, and returns whether it had to. */
+  /** Waits for the process to exit, and kills it after `timeoutMs` without progress. Returns true if it was killed. */
   async #waitForExit(process: BrokerProcess, timeoutMs: number): Promise<boolean> {
     const { clock } = this.#options;
     let isForced = false;

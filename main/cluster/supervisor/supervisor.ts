@@ -43,11 +43,10 @@ export type SupervisorOptions = {
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
   /**
-   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
-   * of this machine.
+   * The directory for Unix domain sockets. With `--plaintext closed`, these sockets replace the plaintext TCP ports.
    */
   readonly socketDirectory: string;
-  /** Path of the bundled broker process. */
+  /** The path of the bundled script that each broker process runs. */
   readonly brokerScript: string;
   /** Time allowed for brokers to start serving. Defaults to 60 s. */
   readonly startTimeoutMs?: number;
@@ -56,13 +55,13 @@ export type SupervisorOptions = {
    * publishing.
    */
   readonly onChange?: () => void;
-  /** Called when a broker exits unexpectedly. */
+  /** Called when a broker exits unexpectedly after the cluster has started. */
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
 };
 
 export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
-/** Receives the brokers' reports of client requests. */
+/** Receives the brokers' reports of the Kafka requests that they handle. */
 export type RequestListener = {
   report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
   brokerGone(brokerId: number): void;
@@ -121,7 +120,7 @@ export class Supervisor implements ClusterControl {
     return this.#options.startTimeoutMs ?? defaultStartTimeoutMs;
   }
 
-  /** The topology changes when brokers are added or removed. */
+  /** The current topology. It is replaced when a broker is added or removed, or the schema registry is enabled. */
   get topology(): Topology {
     return this.#topology;
   }
@@ -185,8 +184,8 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * Adds a non-voting broker without replicas, and resolves once its process is spawned. `serving` resolves when
-   * clients can see the broker, or rejects with ClusterError.
+   * Adds a non-voting broker without replicas, and resolves once its process is spawned. The returned promise `serving`
+   * resolves when clients can see the broker, or rejects with ClusterError.
    */
   async addBroker(rack: string | null): Promise<{ readonly brokerId: number; readonly serving: Promise<void> }> {
     const { runtime, freePorts } = this.#options;
@@ -238,8 +237,8 @@ export class Supervisor implements ClusterControl {
     const sources = { network: runtime.network, free: freePorts };
     const assign = (picksFree: boolean) =>
       assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
-    // For a persistent cluster, first try the default registry ports, which are in the range reserved for that cluster.
-    // If they are taken, or the cluster is ephemeral, pick free ports.
+    // A persistent cluster first tries its default registry ports. It falls back to any free ports, which an ephemeral
+    // cluster always uses.
     const ports = await (port === null
       ? assign(ephemeral).catch(() => assign(true))
       : assignRegistryPorts(sources, { schemaRegistryPort: port }, null, this.#topology));
@@ -324,7 +323,7 @@ export class Supervisor implements ClusterControl {
     return this.#faults.drop(faultId);
   }
 
-  /** Decodes the message that a fault holds, or returns null if it may contain secrets. */
+  /** Decodes the Kafka request or response that a `hold` fault is delaying. Returns null if it may contain secrets. */
   heldMessage(faultId: string): MessageTree | null {
     return this.#faults.message(faultId);
   }
@@ -336,7 +335,10 @@ export class Supervisor implements ClusterControl {
     return new Map([[metadataTopicId, metadataTopicName], ...own]);
   }
 
-  /** Makes running brokers report their requests for the next `forMs`. 0 stops reporting. */
+  /**
+   * Makes the running brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0
+   * stops reporting.
+   */
   watchRequests(forMs: number, brokers: boolean): void {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }

@@ -21,11 +21,14 @@ export type TopologyBroker = {
   /** Port of the listener for containers and other machines. */
   readonly externalPort?: number | undefined;
   readonly rack: string | null;
-  /** True for a broker that was added later and is not one of the initial quorum voters. */
+  /** True for a broker that is not one of the initial quorum voters, such as a broker that was added later. */
   readonly isObserver?: boolean | undefined;
 };
 
-/** Kept in `DIR/highwater/cluster.json`, so that `up` on the same directory resumes the same cluster. */
+/**
+ * A cluster's brokers, ports and settings. It is stored in `DIR/highwater/cluster.json`, so that `highwater up` on the
+ * same directory resumes the same cluster.
+ */
 export type Topology = {
   readonly formatVersion: 1;
   readonly clusterId: string;
@@ -51,8 +54,8 @@ export const controllerPortOffset = 100;
 /** Distance between a broker's client port and its secured port. */
 export const securedPortOffset = 50;
 /**
- * Distance between a broker's client port and its `/metrics` port. It must be less than twice `controllerPortOffset`,
- * because the next cluster's port range begins at that distance.
+ * A broker's `/metrics` port is its client port plus this offset. It must stay below 200, because the next cluster's
+ * ports start 200 higher.
  */
 export const metricsPortOffset = 150;
 /** Distance between the first broker's client port and the schema registry's. */
@@ -63,7 +66,10 @@ export const defaultPort = 19092;
 export const brokersMax = 32;
 export const logDirsMax = 16;
 
-/** Returns one broker's Kafka properties, as in server.properties. Later entries override earlier ones. */
+/**
+ * Returns one broker's Kafka properties, as in server.properties. The user's configs override the defaults and the
+ * profile, but not the settings that Highwater manages.
+ */
 export function buildBrokerProperties(
   topology: Topology,
   broker: TopologyBroker,
@@ -72,8 +78,8 @@ export function buildBrokerProperties(
 ): Record<string, string> {
   const quorumVoters = initialVoters(topology);
   const count = quorumVoters.length;
-  // With fewer than three brokers, lower the default replication factor to the broker count. `status` and the UI report
-  // the lowered value.
+  // With fewer than three voters, lower the default replication factor to their number. `highwater status` and the UI
+  // report the lowered value.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
   const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
@@ -109,7 +115,7 @@ export function buildBrokerProperties(
   };
 }
 
-/** Returns the initial quorum voters: the brokers that the cluster was created with. */
+/** Returns the brokers that were quorum voters when the cluster was created. */
 export function initialVoters({ brokers }: Topology): readonly TopologyBroker[] {
   return brokers.filter((each) => each.isObserver !== true);
 }
@@ -167,7 +173,10 @@ export function securedBootstrapServers(topology: Topology): string | null {
   return addresses.length === 0 ? null : addresses.join(',');
 }
 
-/** Returns the property fragments for the remote clients' listener, or null if the cluster has none. */
+/**
+ * Returns the entries to append to the listener properties for remote clients, or null if the cluster accepts only
+ * local clients.
+ */
 function externalListener(
   { advertise, secured }: Topology,
   { externalPort }: TopologyBroker,

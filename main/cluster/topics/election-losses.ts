@@ -1,5 +1,5 @@
-// Estimates the data loss of an unclean election before it is run. For each leaderless partition it finds the would-be
-// leader, that replica's log end offset, and the last observed high watermark.
+// Estimates how many records an unclean election would lose. For each leaderless partition, it finds the replica that
+// would be elected, that replica's log end offset, and the last observed high watermark.
 
 import type { UncleanElectionPrediction } from '../../contract/endpoints/topics.ts';
 import { groupBy } from '../../core/group-by.ts';

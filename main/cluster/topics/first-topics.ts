@@ -31,8 +31,9 @@ export class TopicCreationError extends ClusterError {
 }
 
 /**
- * Resolves with the names of the new topics when every partition has a leader and every broker knows the topics. Throws
- * ClusterError if a topic can't be created or does not become available in time.
+ * Creates the topics, and waits until every partition has a leader and every reachable broker knows the topics. Returns
+ * the names of the newly created topics. Throws ClusterError if a topic can't be created or does not become available
+ * in time.
  */
 export async function createStartupTopics(
   runtime: Runtime,
@@ -83,8 +84,8 @@ export async function waitUntilAvailable(clock: Clock, findProblem: () => Promis
 }
 
 /**
- * Returns null once a group coordinator is available, and otherwise the reason. Its FindCoordinator request also
- * triggers the creation of `__consumer_offsets`.
+ * Returns why no group coordinator is available, or null if one is. As a side effect, the FindCoordinator request
+ * creates `__consumer_offsets`.
  */
 async function findCoordinatorProblem(client: ClusterClient): Promise<string | null> {
   try {

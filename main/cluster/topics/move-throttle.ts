@@ -58,8 +58,8 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Throttles the replication of these topics. Returns the throttle rates that other tools had already set on brokers.
-   * Throws ClusterError.
+   * Throttles the replication of these topics. A broker that already has a rate from another tool keeps it, and these
+   * rates are returned by broker id. Throws ClusterError.
    */
   async set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
     await this.#client.refresh([...topics]);

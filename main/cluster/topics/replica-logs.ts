@@ -1,4 +1,5 @@
-// Handlers of the partition pages. Files are read by the segment inspector, and producers are fetched from the leader.
+// Handlers of the partition pages. They read segment files through the segment inspector, and request the active
+// producers from the partition's leader.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ProducerView, SegmentOutputs } from '../../contract/endpoints/segments.ts';
@@ -48,7 +49,8 @@ export class ReplicaLogHandlers {
         producersProblem: null,
       };
     } catch (error) {
-      // Report the error alongside the files, which can be shown even if the leader is unavailable.
+      // Return the error as part of the result, so that the replicas' files can be shown even if the leader is
+      // unavailable.
       const producersProblem = errorMessage(error);
       return { replicas, producers: [], producersProblem };
     }

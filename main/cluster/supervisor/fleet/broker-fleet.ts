@@ -33,7 +33,10 @@ const timeoutMs = 10_000;
  */
 const fencedWithinMs = 20_000;
 
-/** The state of the reassignments that add or remove one broker. Only one broker is added or removed at a time. */
+/**
+ * The broker whose replicas are being moved because it is joining or leaving. Only one broker is added or removed at a
+ * time.
+ */
 type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
 
 export type BrokerFleetOptions = {
@@ -52,7 +55,7 @@ export class BrokerFleet {
   readonly #cordon: LeavingBrokerCordon;
   readonly #handover: ReplicaHandover;
   #move: Move | null = null;
-  /** Resolves when the latest broker addition or removal has finished, successfully or not. */
+  /** Resolves when the latest replica move has finished, successfully or not. */
   #settled: Promise<void> = Promise.resolve();
   #isJoining = false;
 
@@ -71,8 +74,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Cancels the broker addition or removal in progress and waits for its cleanup, so that a broker that stays is not
-   * left cordoned.
+   * Cancels the replica move in progress and waits for its cleanup. The cleanup lifts the cordon of a broker whose
+   * removal was cancelled.
    */
   async close(): Promise<void> {
     this.cancel();
@@ -155,16 +158,16 @@ export class BrokerFleet {
         if (this.#isRunning(brokerId)) await this.#cordon.set(brokerId);
         await this.#leave(brokerId, move);
       } catch (error) {
-        // Report the original error rather than a cleanup failure. If the broker is down, its cordon is lifted once it
-        // is serving again.
+        // Ignore a failure to lift the cordon, so that the original error is reported. A broker that is down has its
+        // cordon lifted after it restarts.
         await this.liftCordons(null).catch(() => undefined);
         throw error;
       }
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Move replicas off the broker once more, because a topic created after the broker stopped may list it in an
-      // explicit assignment. Those replicas contain no records.
+      // Drain the broker once more. A topic that was created after the broker stopped may name it in an explicit
+      // assignment. Such replicas are empty, so no data is lost.
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
       await this.#drain(brokerId, move);
     });
@@ -182,8 +185,8 @@ export class BrokerFleet {
    * Stops and unregisters the broker, and returns true. The broker stays cordoned while it is down, because only its
    * own heartbeats can lift a cordon.
    *
-   * If the stopped broker still has a replica, which may hold records, it is restarted instead and the method returns
-   * false. This can happen if a replica was assigned to it explicitly, or before the cordon took effect.
+   * If a replica was assigned to the broker before it stopped, the method restarts the broker and returns false. The
+   * caller must then move that replica away, because it may hold records.
    */
   async #retire(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -204,7 +207,7 @@ export class BrokerFleet {
     }
   }
 
-  /** Restores the cordon setting of running brokers whose removal did not complete. */
+  /** Restores `cordoned.log.dirs` on each running broker whose removal was cancelled or failed. */
   async liftCordons(leaving = this.#move): Promise<void> {
     for (const brokerId of this.#cordon.brokerIds) {
       if (leaving?.brokerId !== brokerId && this.#isRunning(brokerId)) await this.#cordon.lift(brokerId);
@@ -216,9 +219,9 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until DescribeCluster no longer lists the given broker: until it is fenced or, with `includeFencedBrokers`,
-   * until it is unregistered. By then, the responding broker's metadata includes every replica that was assigned to the
-   * given broker.
+   * Waits until DescribeCluster no longer lists the broker, or until `fencedWithinMs` has passed. A broker disappears
+   * from the list when it is fenced or, with `includeFencedBrokers`, when it is unregistered. The metadata then
+   * includes every replica that was assigned to it earlier.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
@@ -234,8 +237,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Throws if the broker is a quorum voter, because removing the broker would leave a permanently dead voter in the
-   * quorum. An added broker can have been promoted to a voter (KIP-853).
+   * Throws if the broker is a quorum voter, because the quorum would keep a permanently dead member. Even a broker that
+   * was added later may have been promoted to a voter (KIP-853).
    */
   async #requireNonVoter(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);
@@ -247,7 +250,7 @@ export class BrokerFleet {
     );
   }
 
-  /** Cancels the broker addition or removal in progress. Replicas that have already moved are not moved back. */
+  /** Cancels the replica moves for a joining or leaving broker. Replicas that have already moved are not moved back. */
   cancel(): void {
     if (this.#move !== null) this.#move.isCancelled = true;
   }

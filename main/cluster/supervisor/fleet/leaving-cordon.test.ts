@@ -10,7 +10,8 @@ const name = 'cordoned.log.dirs';
 const id = 2;
 
 /**
- * Starts a simulated cluster. The returned `begin` simulates an app start that loads the cordons saved by earlier runs.
+ * Starts a simulated cluster. Each call of the returned `begin` imitates an app restart: it creates a new
+ * LeavingBrokerCordon with the same saved state.
  */
 async function started() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
@@ -46,7 +47,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('*');
   const next = begin();
   expect(next.brokerIds).toEqual([id]);
-  // A second removal starts before the first one was undone.
+  // Cordon the broker again without lifting the first cordon. The saved original value must not be overwritten.
   await settle(next.set(id));
   await settle(next.lift(id));
   expect([await given(), next.brokerIds]).toEqual(['/data-b', []]);
@@ -56,7 +57,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('a cordoned.log.dirs value changed during a removal survives lift(), and clearInherited() deletes it', async () => {
+test('lift() keeps a cordoned.log.dirs value that the user changed during the removal, and clearInherited() deletes it', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

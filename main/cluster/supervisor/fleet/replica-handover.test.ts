@@ -9,7 +9,7 @@ import { ReplicaHandover } from './replica-handover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
 
-/** Starts five brokers and stops the last, so that a reassignment to it stays in progress until it restarts. */
+/** Starts five brokers and stops broker 5, so that any reassignment to broker 5 stays in progress until it restarts. */
 async function started(...placed: number[][]) {
   const cluster = new SimulatedCluster(1, 5);
   await cluster.startAll();

@@ -115,9 +115,9 @@ export class ReplicaHandover {
   }
 
   /**
-   * Replaces ongoing reassignments whose target includes the leaving broker with new ones. Each is cancelled first,
-   * because the controller would otherwise keep waiting for the replica on that broker. A change of the replication
-   * factor is allowed, because the replaced reassignment may have been changing it.
+   * Gives new targets to reassignments that are moving a replica onto the leaving broker. Each is cancelled first, or
+   * the controller would keep waiting for that replica. The new target may change the replication factor, because the
+   * original reassignment may have done so too.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));
