@@ -15,7 +15,9 @@ export function present<T>(value: T | null | undefined, what: string): T {
   return value;
 }
 
-/** The default case of an exhaustive switch. Adding a member to the union causes a compile error here. */
+/**
+ * Call this in the default case of an exhaustive switch. An unhandled member of the union then causes a compile error.
+ */
 export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -5,7 +5,6 @@ const bytes = Buffer.from([0x80, 0, 0, 0, 0x7f, 0xff, 0xff, 0xff, 0xff, 1, 2, 0x
 const positions = Array.from({ length: bytes.length + 3 }, (_, index) => index - 1);
 const edges = [7, 8, 15, 16, 31, 32].flatMap((bits) => [2 ** bits - 1, 2 ** bits, -(2 ** bits), -(2 ** bits) - 1]);
 
-/** Returns the action's result, or the thrown error as text. */
 function outcome(action: () => unknown): unknown {
   try {
     return action();

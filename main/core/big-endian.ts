@@ -1,6 +1,7 @@
-// Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods validate their
-// arguments in three extra calls, which cost more than the read until V8 optimizes the caller. For out-of-range
-// positions and values, these functions fall back to the Buffer methods, so results and errors are identical.
+// Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods make three extra
+// calls to validate their arguments. Until V8 optimizes the caller, those calls cost more than the read itself. For
+// out-of-range positions and values, these functions fall back to the Buffer methods, so results and errors are
+// identical.
 
 const twoTo32 = 0x1_0000_0000;
 

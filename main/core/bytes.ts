@@ -1,6 +1,6 @@
-// Converts bytes from and to Base64, hex and UTF-8. Fast enough for records of many megabytes. Pure.
+// Encodes and decodes Base64 and UTF-8, and encodes hex. Fast enough for records of many megabytes. Pure.
 
-/** The number of arguments that String.fromCharCode can take without overflowing the stack. */
+/** The number of arguments per String.fromCharCode call. Passing too many would overflow the stack. */
 const charactersPerCall = 8192;
 
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
@@ -60,9 +60,9 @@ export function encodeUtf8(text: string): Uint8Array<ArrayBuffer> {
 const controls = /[\u0000-\u0008\u000e-\u001f]/g;
 
 /**
- * Returns the bytes as text if they are readable UTF-8, and null otherwise. Some control characters are allowed,
- * because the FIX protocol uses them as separators and logs contain color codes. A value counts as binary if it has a
- * zero byte, or if it is short and has a control character.
+ * Returns the bytes as text if they are readable UTF-8, and null otherwise. In a text of more than 16 characters, up to
+ * a quarter may be control characters, because FIX messages and colored logs contain them. A zero byte always makes the
+ * value binary.
  */
 export function decodeIfReadableText(bytes: Uint8Array, isCut = false): string | null {
   const text = decodeUtf8(bytes, isCut);

@@ -1,4 +1,5 @@
-// The client APIs that an `error` fault can fail. The broker has a rule for each (main/broker/error-faults/).
+// The Kafka APIs that an injected `error` fault can make fail. main/broker/error-faults/ builds the error response for
+// each.
 
 /** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
 export const apisWithTopicErrors = [

@@ -18,8 +18,8 @@ type ParameterBase<T> = {
 export type NumericFaultParameter = ParameterBase<number | null> & {
   readonly form: 'number';
   /**
-   * Drills write 'ms' values as durations such as `10s`. 'percent' values are entered in percent and stored as
-   * fractions.
+   * The parameter's unit. Drill files write 'ms' values as durations such as `10s`. 'percent' values are entered in
+   * percent and stored as fractions.
    */
   readonly unit: 'ms' | 'percent' | 'bytes' | 'count' | 'times';
   readonly least: number;
@@ -39,7 +39,6 @@ type AmountFor<T> = [T] extends [number | null]
       ? TextAmount<T>
       : WordAmount<T>;
 
-/** A parameter of any fault kind. */
 export type FaultParameter =
   NumericFaultParameter | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
 
@@ -53,7 +52,7 @@ type StepPhrases = {
 };
 
 type FaultKindRow<F extends Fault> = {
-  /** The fault's target. Link and message faults have a peer, and link faults also have a direction. */
+  /** What the fault applies to. A 'link' fault has a peer and a direction, and a 'message' fault has only a peer. */
   readonly on: F extends { direction: FaultDirection }
     ? 'link'
     : F extends { peer: FaultPeer }
@@ -64,7 +63,7 @@ type FaultKindRow<F extends Fault> = {
   readonly amounts: {
     readonly [Name in keyof FaultParameters<F>]-?: AmountFor<Exclude<FaultParameters<F>[Name], undefined>>;
   };
-  /** Whether the fault needs at least one of its parameters, although each of them is optional. */
+  /** If true, the user must give at least one of the fault's optional parameters. */
   readonly needsOne?: boolean;
   /**
    * Describes the active fault. The text is appended to the name of the broker or link, as in `broker 1 ↔ broker 2
@@ -305,7 +304,6 @@ export function makeFault(kind: FaultKind, target: FaultTarget, amounts: Readonl
   } as unknown as Fault;
 }
 
-/** The default peer for a fault kind. */
 export function defaultFaultPeer(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }

@@ -14,7 +14,7 @@ type LinkFault = {
   readonly direction: FaultDirection;
 };
 
-/** Selects the request itself or its response ('answer'). */
+/** Selects a request or its response ('answer'). */
 export type MessagePart = 'request' | 'answer';
 
 /**
@@ -60,20 +60,23 @@ export type DiskOperation = 'read' | 'write' | 'sync';
 
 export type Fault =
   /**
-   * Traffic stalls silently, without a reset or refusal, and new connections time out. Traffic resumes when the fault
-   * is cleared.
+   * Cuts the link silently: traffic stalls without a reset, and new connections time out. Traffic resumes when the
+   * fault is cleared.
    */
   | ({ readonly kind: 'cut' } & LinkFault)
   /** Alternates between cut and connected every `everyMs`, starting with cut. */
   | ({ readonly kind: 'flap'; readonly everyMs: number } & LinkFault)
   /** Delays all traffic without reordering it. The delay varies uniformly by ±`jitterMs`. */
   | ({ readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs: number } & LinkFault)
-  /** Loses a fraction (0 to 1) of TCP segments. They are retransmitted, so applications see delays and never gaps. */
+  /**
+   * Drops the fraction `share` (0 to 0.99) of TCP segments. They are retransmitted, so applications see delays but no
+   * missing data.
+   */
   | ({ readonly kind: 'loss'; readonly share: number } & LinkFault)
   | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & LinkFault)
   | MessageHold
   | ErrorFault
-  /** Files cannot grow after another `freeBytes` have been written. */
+  /** Simulates a full disk: files stop growing after another `freeBytes` have been written. */
   | { readonly kind: 'disk-full'; readonly brokerId: number; readonly freeBytes: number }
   /** Adds latency to each sync and each write. */
   | { readonly kind: 'slow-disk'; readonly brokerId: number; readonly syncMs: number; readonly writeMs: number }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../runtime/simulated/seeded-random.ts';
 import { encodeHeaderName, decodeHeaderName, displayHeaderName } from './header-name.ts';
 
-test('round-trips arbitrary bytes through a header name', () => {
+test('a header name with arbitrary bytes survives decoding and re-encoding', () => {
   const random = seededRandom(16, 'names');
   for (let round = 0; round < 500; round++) {
     const bytes = new Uint8Array(random.bytes(random.below(9)));

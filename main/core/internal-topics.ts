@@ -18,14 +18,14 @@ export function isInternalTopic(topic: string): boolean {
 }
 
 /**
- * Whether Highwater's screens and commands treat the topic as internal. This includes `_schemas`: brokers treat it as
- * an ordinary topic, so they would accept a stray record that the user produces to it.
+ * Whether Highwater's screens and commands treat the topic as internal. This includes `_schemas`, to protect it from
+ * accidental writes, which brokers would accept.
  */
 export function isInternalOrSchemasTopic(topic: string): boolean {
   return isInternalTopic(topic) || topic === schemasTopic;
 }
 
-/** The warning that precedes a write to an internal topic. */
+/** Returns the warning that is shown before the user writes to an internal topic. */
 export function internalTopicWarning(topic: string): string {
   const owner = topic === schemasTopic ? 'the schema registry' : 'Kafka';
   return `${topic} is an internal topic: ${owner} keeps its state there, and other records can corrupt it.`;

@@ -1,5 +1,5 @@
-// The journal's event types. Every significant state change is an event with its cause. The timeline, drill narration
-// and drill results, the simulation trace and the tests all read these events.
+// The event types of the journal, which records every significant state change of a cluster together with its cause.
+// The timeline, drills, the simulation trace and the tests all read these events.
 
 import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 
@@ -33,7 +33,9 @@ export type JournalEntry =
   | { readonly kind: 'quorum.leaderElected'; readonly epoch: number; readonly leader: number }
   | { readonly kind: 'quorum.following'; readonly epoch: number; readonly leader: number }
   | { readonly kind: 'quorum.resigned'; readonly epoch: number; readonly reason: string }
-  /** The quorum's timeouts were adapted because this node's disk or machine became slow, or recovered. */
+  /**
+   * This node raised its quorum timeouts because its disk or machine became slow, or lowered them after it recovered.
+   */
   | {
       readonly kind: 'quorum.timeoutsFitted';
       readonly syncMs: number;
@@ -149,8 +151,8 @@ export type JournalEntry =
       readonly clientId: string;
       readonly protocol: 'classic' | 'consumer' | 'share' | 'streams';
       /**
-       * If this is a returning static member, its previous member id. The new member id takes over the partitions of
-       * the previous one.
+       * The previous member id of a static member that has rejoined, and null for other members. The new member id
+       * inherits its partitions.
        */
       readonly replaces: string | null;
     }
@@ -203,8 +205,8 @@ export type JournalEntry =
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * How many commits by this transactional id were left out of the journal since its previous event. Frequent
-       * commits are counted instead of being logged one by one.
+       * The number of commits by this transactional id that were not journaled since its previous event. Frequent
+       * commits are only counted.
        */
       readonly untold: number;
     }
@@ -258,8 +260,8 @@ export type JournalEntry =
       readonly held: HeldMessage;
       readonly heldMs: number;
     }
-  // Actions of assistants and drills. Drill steps that only wait are not recorded.
-  /** An assistant called a tool of `highwater mcp`. */
+  // Actions of AI assistants and drills. Drill steps that only wait are not recorded.
+  /** An AI assistant called a tool of `highwater mcp`. */
   | { readonly kind: 'assistant.called'; readonly tool: string; readonly subject: string }
   | { readonly kind: 'drill.step'; readonly drill: string; readonly step: number; readonly text: string }
   // The built-in workload, as seen by its clients.

@@ -1,4 +1,5 @@
-// The combined effect of all faults on one direction of one link. Pure; brokers apply it and the screens show it.
+// Computes the combined effect of all network faults on one direction of a link. Brokers apply the result, and the
+// screens show it. Pure.
 
 import type { ActiveFault, Fault, FaultDirection, FaultPeer } from './faults.ts';
 
@@ -44,7 +45,6 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
   if (brokerId === from) return direction !== 'in' && faultPeerIncludes(peer, to);
-  // The fault is not set on the sender, so it affects the link only if it is set on the receiving broker.
   return brokerId === to && direction !== 'out' && faultPeerIncludes(peer, from);
 }
 
@@ -85,8 +85,8 @@ type Effect<K extends LinkKind> = {
 };
 
 /**
- * For each network fault kind, `lay` applies the fault to a link condition, and `read` recovers the fault's parameters
- * from a link condition.
+ * Two conversions for each kind of network fault. `lay` adds the fault to a link condition. `read` extracts the fault's
+ * parameters from a link condition.
  */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {

@@ -1,4 +1,5 @@
-// The client ids of Highwater's screens and supervisor. The demo workload, labs and drills count as ordinary clients.
+// Matches the client ids of Highwater's screens and supervisor. The demo workload, labs and drills count as ordinary
+// clients.
 
 const ownClients = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 
@@ -8,7 +9,7 @@ export function isHighwaterClientId(clientId: string | null): boolean {
 
 const rehearsals = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
 
-/** Whether a topic or group belongs to a drill, lab or measurement. */
+/** Whether a topic or group was created by a drill, a lab or a producer benchmark, judging by its name. */
 export function isDrillOrLabResource(name: string): boolean {
   return rehearsals.test(name);
 }

@@ -30,8 +30,8 @@ export class BrokerReplicaCounts {
   }
 
   /**
-   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`replicaIndex` is 0), their
-   * numbers of preferred leaderships are compared first.
+   * Compares two brokers by load, least loaded first. Load is the replica count. When choosing a preferred leader
+   * (`replicaIndex` is 0), the number of preferred leaderships takes precedence.
    */
   compare(a: number, b: number, replicaIndex: number): number {
     const firsts = replicaIndex === 0 ? this.firsts(a) - this.firsts(b) : 0;
@@ -93,8 +93,9 @@ export function planBrokerRemoval(
 }
 
 /**
- * If the preferred leader is being replaced (`replicaIndex` is 0), reorders the replicas so that the broker with the
- * fewest preferred leaderships comes first. Reordering copies no data.
+ * Makes another of the partition's replicas the preferred leader if that evens out the brokers' leader counts. This
+ * only reorders the list, so no data is copied. Does nothing unless `replicaIndex`, the position of the replica that
+ * just moved, is 0.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],
@@ -109,7 +110,10 @@ export function balancePreferredLeader(
   return [least, ...others.map((id) => (id === least ? first : id))];
 }
 
-/** Gives a new broker an average share of replicas and preferred leaderships, drawn proportionally from each topic. */
+/**
+ * Plans the moves that give a new broker an average share of replicas and preferred leaderships, taken proportionally
+ * from each topic.
+ */
 export function planBrokerAddition(
   partitions: readonly PartitionPlacement[],
   joining: BrokerWithRack,
@@ -145,7 +149,10 @@ export function planBrokerAddition(
   return moves;
 }
 
-/** Picks the replica to take from the most loaded broker: a preferred leader if `isFirst`, and otherwise a follower. */
+/**
+ * Picks a replica to move to the new broker, taking it from the most loaded broker. The replica is a preferred leader
+ * if `isFirst` is true, and a follower otherwise.
+ */
 function chooseDonor(
   partitions: readonly PartitionPlacement[],
   joining: BrokerWithRack,

@@ -1,5 +1,6 @@
-// Identifies secret settings: those that Kafka marks as sensitive, with or without a listener prefix, and unknown
-// settings with similar names. Secret values are not displayed, and are exported only on explicit request.
+// Identifies secret settings by name. This covers the settings that Kafka marks as sensitive, with or without a
+// listener prefix, and unknown settings with similar names. Secret values are not displayed, and are exported only on
+// explicit request.
 
 const pattern =
   /(?:password|passphrase|secret|token|credentials?|jaas\.config|\.key|certificate\.chain|truststore\.certificates)$/i;

@@ -1,7 +1,9 @@
 // Decodes a raw Snappy block. This replaces the decoder of snappyjs, which is unsafe for untrusted input: snappyjs
 // validates neither the lengths nor that the output is filled, and loops for minutes on a literal length of −2^31.
 
-/** Returns the uncompressed length that a block declares, and the position after it. */
+/**
+ * Returns the uncompressed length that a block's header declares, and the position at which the compressed data starts.
+ */
 export function readSnappyBlockHeader(block: Uint8Array): { readonly declared: number; readonly start: number } {
   let [declared, start] = [0, 0];
   for (let shift = 1; ; shift *= 128) {
@@ -45,7 +47,8 @@ export function decodeSnappyBlock<Output extends Uint8Array>(block: Uint8Array, 
       length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
       if (offset === 0 || offset > filled) throw new Error('FAILED_TO_UNCOMPRESS: copy from before the start');
       if (filled + length > declared) throw new Error('FAILED_TO_UNCOMPRESS: more than declared');
-      // Copy byte by byte (at most 64), because source and target overlap when the copy encodes a run.
+      // Copy one byte at a time, because the source and target ranges overlap when a pattern repeats. A copy has at
+      // most 64 bytes.
       for (let from = filled - offset, to = filled, last = filled + length; to < last;) {
         output[to++] = byteAt(output, from++);
       }

@@ -1,6 +1,6 @@
 // A record timestamp. By convention it is epoch milliseconds, but producers can write any 64-bit value. Pure.
 
-/** A number, or a decimal string for values beyond 2^53, which a number would round. */
+/** A timestamp is a decimal string if it is beyond 2^53, where a number would lose precision. */
 export type Timestamp = number | string;
 
 /** Parses a decimal timestamp. Returns null if the value does not fit in 64 bits. */

@@ -1,5 +1,5 @@
-// Descriptions of general broker settings. Broker settings that are defaults for topics or groups are described
-// together with the topic and group settings.
+// Descriptions of general broker settings. Broker-level defaults for topic and group settings are described in
+// topics-and-groups.ts.
 
 export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'add.partitions.to.txn.retry.backoff.max.ms':
