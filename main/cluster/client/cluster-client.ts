@@ -336,7 +336,7 @@ export class ClusterClient {
 
   /**
    * Whether the cluster supports an API, judging by the broker that last served `sendToAny`. Returns true if there is
-   * no such broker yet.
+   * no open connection to such a broker.
    */
   serves(api: Api): boolean {
     return this.#preferred === null || this.#connections.serves(this.#preferred, api);

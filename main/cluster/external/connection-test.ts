@@ -83,8 +83,8 @@ export async function testConnection(options: ConnectionTestOptions): Promise<Co
       break;
     } catch (error) {
       if (!(error instanceof StageFailed)) throw error;
-      // Stop after a rejected login. The next broker would reject it too, and some clusters lock a user out after a few
-      // attempts.
+      // Stop after a failed login. The next broker would most likely reject it too, and some clusters lock a user out
+      // after a few attempts.
       if (error.stage === 'sasl') break;
     }
   }
@@ -140,7 +140,7 @@ class ConnectionTest {
         tryConnect: (endpoint: NodeEndpoint) => this.#tryConnect(endpoint),
       };
       const tried: AdvertisedAddressResult[] = [];
-      // Test only the first `brokersTriedMax` brokers, because a Metadata response can list any number of them.
+      // Limit the number of brokers to test, because a Metadata response can list any number of them.
       const named = metadata.brokers.slice(0, brokersTriedMax);
       for (let from = 0; from < named.length; from += concurrentChecksMax) {
         const chunk = named.slice(from, from + concurrentChecksMax);
@@ -224,7 +224,7 @@ class ConnectionTest {
     try {
       const response = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
       const count = response.brokers.length;
-      // With KRaft, the controller id in a Metadata response names an arbitrary broker, so show that id only for
+      // With KRaft, the controller id in a Metadata response is that of an arbitrary broker, so show it only for
       // ZooKeeper clusters.
       const showsController = !client.serves(describeQuorumApi as Api);
       const named = response.controllerId < 0 ? ', no controller reported' : `, controller ${response.controllerId}`;

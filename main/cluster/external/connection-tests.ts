@@ -1,4 +1,4 @@
-// Runs connection tests for the page, which starts a test and then long-polls for new steps.
+// Runs connection tests for the UI, which starts a test and then long-polls for its progress.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ConnectionProgress, ConnectionReport, ConnectionStep } from '../../contract/connection-views.ts';
@@ -7,12 +7,9 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 
-/**
- * The maximum number of connection tests whose results are kept. The oldest is discarded first, since a page displays
- * only its latest test.
- */
+/** The maximum number of connection tests whose results are kept. The oldest is discarded first. */
 const testsMax = 8;
-/** A progress request returns after this time even if there are no new steps. */
+/** The long-poll timeout. `progress` returns after this time even if no further step has finished. */
 const waitMs = 5000;
 
 type Test = { readonly steps: ConnectionStep[]; report: ConnectionReport | null; readonly waiting: Set<() => void> };
@@ -27,7 +24,8 @@ export class ConnectionTestRunner {
   }
 
   /**
-   * Starts a test and returns its id. The optional `last` callback runs extra steps after the cluster has been tested.
+   * Starts a connection test and returns its id. If `last` is given, it runs after the broker checks and can add
+   * further steps.
    */
   begin(
     settings: ConnectionSettings,

@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { HiddenTopicDetector } from './hidden-topics.ts';
 
-test('a topic that disappears counts as hidden only if requesting it by name is denied', async () => {
+test('a topic that disappears from the list counts as hidden only if a Metadata request for it is denied', async () => {
   const refused = new Set(['payments']);
   const asked: string[] = [];
   const client = {

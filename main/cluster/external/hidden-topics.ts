@@ -6,8 +6,7 @@ import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
 /**
- * A poll requests metadata by name for at most this many topics that have disappeared from the topic list. Any further
- * ones are assumed to be deleted.
+ * The maximum number of disappeared topics that one poll checks by name. Any further ones are assumed to be deleted.
  */
 const requestedTopicsMax = 100;
 
@@ -20,7 +19,10 @@ export class HiddenTopicDetector {
     this.#client = client;
   }
 
-  /** Returns the topics that an earlier poll listed but that this user is no longer authorized to describe. */
+  /**
+   * Returns the hidden topics, which an earlier poll listed but which this user may no longer describe. `listed` holds
+   * the topics that are listed now.
+   */
   async poll(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, requestedTopicsMax);
     this.#listed = listed;

@@ -11,13 +11,13 @@ const subject = (pem: string | null): string => new X509Certificate(pem ?? '').s
 test.each([
   ['broker.jks', 'other1'],
   ['broker.p12', null],
-])('%s yields a certificate and its key', (name, keyPassword) => {
+])('the key store %s yields a certificate and its private key', (name, keyPassword) => {
   const { chain, privateKey } = convertKeyStoreToPem(store(name), null, { password: 'secret', keyPassword });
   expect(subject(chain)).toBe('CN=broker');
   expect(privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });
 
-test.each(['trust.jks', 'trust.p12'])('%s yields its trusted certificates', (name) => {
+test.each(['trust.jks', 'trust.p12'])('the trust store %s yields its trusted certificates', (name) => {
   const opened = convertKeyStoreToPem(store(name), null, { password: 'secret', keyPassword: null });
   expect(subject(opened.trusted)).toBe('CN=Test authority');
   expect(opened).toMatchObject({ chain: null, privateKey: null });

@@ -1,5 +1,5 @@
-// Converts a key store or PEM file to the PEM text that a connection stores: trusted certificates, a certificate chain
-// and its private key.
+// Extracts the trusted certificates, certificate chain and private key from a JKS, PKCS #12 or PEM file. Saved
+// connections store them as PEM text.
 
 import { createPrivateKey } from 'node:crypto';
 import { fileToPem } from '../../serde/client-config/pem.ts';
@@ -17,8 +17,8 @@ export type KeyStorePem = {
 export type KeyStorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
 
 /**
- * Converts a key store or PEM file to PEM text. `key` is a separate key file, for a PEM file that does not include the
- * key. Throws ClusterError.
+ * Converts a key store or PEM file to PEM text. If a PEM file does not include its private key, pass the key file as
+ * `key`. Throws ClusterError.
  */
 export function convertKeyStoreToPem(
   bytes: Uint8Array,

@@ -10,12 +10,15 @@ import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
 /**
- * The maximum number of topics whose config is requested at once. One failed broker can leave thousands of topics
- * under-replicated.
+ * The maximum number of topics whose config one poll requests. Further topics are skipped. One failed broker can leave
+ * thousands of topics under-replicated.
  */
 const topicsMax = 500;
 
-/** Returns `min.insync.replicas` by topic. Omits topics that are fully replicated or whose config could not be read. */
+/**
+ * Returns `min.insync.replicas` for up to `topicsMax` under-replicated topics. A topic whose config could not be read
+ * is omitted.
+ */
 export async function fetchMinInSyncReplicas(
   client: Pick<ClusterClient, 'sendToAny'>,
   topics: ClusterObservation['topics'],

@@ -1,4 +1,5 @@
-// Keeps track of the data that a poll could not fetch, with the reasons.
+// The data that one poll of an external cluster could not fetch. Each key names the missing data, and its value is the
+// reason.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -6,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 
 export class MissingPollData extends Map<string, string> {
   /**
-   * True if a request of this poll got no response. Such a poll may have waited for a timeout, so its duration is not
-   * used to set the polling interval.
+   * True if a request in this poll got no response. The poll may then have waited for a timeout, so its duration must
+   * not affect the polling interval.
    */
   hasWaited = false;
 

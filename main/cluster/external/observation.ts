@@ -1,4 +1,4 @@
-// The result of one poll of an external cluster: the state that any client can observe.
+// The result of one poll of an external cluster. It contains only what an ordinary Kafka client can observe.
 
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -14,27 +14,30 @@ export type ObservedBroker = {
   readonly fenced: boolean;
 };
 
-/** The log start offset and the high watermark. */
+/** A partition's log start offset (null if unknown) and high watermark. */
 export type PartitionOffsetRange = { readonly start: number | null; readonly end: number };
 
 export type ClusterObservation = {
   readonly clusterId: string;
   readonly brokers: ReadonlyMap<number, ObservedBroker>;
   readonly topics: ReadonlyMap<string, TopicReport>;
-  /** Topics that this user may no longer describe. They are not in `topics`. */
+  /**
+   * Topics that an earlier poll listed but that this user is no longer authorized to describe. They are not in
+   * `topics`.
+   */
   readonly hiddenTopics: ReadonlySet<string>;
   /**
    * The offset range of each partition, keyed by `topic-partition`. A partition is omitted if its leader did not report
    * its offsets.
    */
   readonly ends: ReadonlyMap<string, PartitionOffsetRange>;
-  /** `min.insync.replicas` of each under-replicated topic whose config could be read. */
+  /** `min.insync.replicas` by topic. It is fetched only for under-replicated topics. */
   readonly inSyncMinima: ReadonlyMap<string, number>;
   /** Size on disk in bytes, by broker and `topic-partition`. */
   readonly sizes: ReadonlyMap<number, ReadonlyMap<string, number>>;
   readonly groups: ReadonlyMap<string, { readonly coordinator: number; readonly report: ObservedGroup }>;
   readonly quorum: QuorumView;
-  /** True if brokers respond but none can reach a controller. */
+  /** True if brokers respond, but requests that they forward to the controller time out. */
   readonly isControllerSilent: boolean;
   /** The data that could not be fetched, with reasons. */
   readonly gaps: MissingPollData;

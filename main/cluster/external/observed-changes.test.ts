@@ -1,4 +1,4 @@
-// Checks the journal events and view reports derived from two consecutive polls.
+// Tests the events and broker reports that are derived from two consecutive polls of an external cluster.
 
 import { expect, test } from 'vitest';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
@@ -78,7 +78,7 @@ test('a topic recreated between two polls produces a deletion and a creation', (
   ]);
 });
 
-test('a temporarily hidden topic is reported as neither deleted nor created', () => {
+test('a topic that the user temporarily may not describe is reported as neither deleted nor created', () => {
   const hidden = { ...look(), topics: new Map(), hiddenTopics: new Set(['orders']) };
   expect(deriveEventsBetweenPolls(look(), hidden)).toEqual([]);
   expect(deriveEventsBetweenPolls(hidden, look())).toEqual([]);
@@ -95,7 +95,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('the first poll reports every replica, and a later poll reports only the leader replica whose offsets changed', () => {
+test('the first poll reports every replica, and after new records only the leader is reported again', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, look(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

@@ -20,15 +20,15 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
-/** Number of groups per DescribeGroups or OffsetFetch request. */
+/** The maximum number of groups per DescribeGroups or OffsetFetch request. */
 const groupsPerRequest = 50;
 
 type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /**
- * When a group's coordinator leaves the cluster, the group stays in the view for this many polls while another broker
- * loads it.
+ * When a group's coordinator leaves the cluster, the group's last known state is kept for up to this many polls, so
+ * that another broker has time to load it.
  */
 const orphanPollsMax = 15;
 
@@ -50,7 +50,7 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // Count this poll towards the group's removal only if its coordinator has left the cluster metadata. A
+      // Start the countdown to dropping this group only once its coordinator has left the cluster metadata. A
       // coordinator that is still listed is merely unresponsive.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanPolls.set(groupId, polls);
     }
@@ -62,9 +62,12 @@ export class GroupObserver {
 type ObservedGroups = Map<string, { coordinator: number; report: ObservedGroup }>;
 type GroupPollResult = {
   readonly groups: ObservedGroups;
-  /** Coordinators that listed their groups. */
+  /** The ids of the coordinators whose groups were fetched successfully. */
   readonly answered: ReadonlySet<number>;
-  /** Groups that their coordinator lists but has not finished loading. */
+  /**
+   * The groups that were listed, but for which the coordinator then returned a transient error such as
+   * COORDINATOR_LOAD_IN_PROGRESS.
+   */
   readonly loading: ReadonlySet<string>;
 };
 
@@ -108,7 +111,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
 
 type DescribedGroups = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;
 
-/** Describes groups of any type that one broker coordinates, with one request per type. */
+/** Describes the given groups on their coordinator, with one request per group type. */
 export async function describeListedGroups(
   client: ClusterClient,
   coordinator: number,
@@ -154,7 +157,8 @@ export async function fetchListedOffsets(
   const fetchOne = async (groupId: string): Promise<void> => {
     offsets.set(groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false)));
   };
-  // Send the OffsetFetch requests in chunks, because a connection allows only a limited number of requests in flight.
+  // This broker needs one OffsetFetch request per group. Send them in chunks, because a connection limits the number of
+  // requests in flight.
   for (const chunk of splitIntoChunks(others, groupsPerRequest)) await Promise.all(chunk.map(fetchOne));
   return offsets;
 }
@@ -181,8 +185,8 @@ async function shareOffsetsOf(
 }
 
 /**
- * Builds a group's report. Returns null while the coordinator is loading the group, because the group would appear to
- * have no members or offsets.
+ * Combines a group's description and offsets into a report. Returns null if the coordinator is loading or moving,
+ * because the group would wrongly appear to have no members or offsets.
  */
 function report(
   { groupId, protocolType, groupState }: Listed,
@@ -214,7 +218,6 @@ function report(
   };
 }
 
-/** Whether the error is transient and likely to be gone by the next poll. */
 function isTransient(errorCode: number): boolean {
   return transientErrors.has(errorCode);
 }

@@ -1,4 +1,5 @@
-// Tests polls of a simulated cluster in which the broker's metadata is older than the controller's reassignments.
+// Tests how polls of an external cluster show reassignments, including when a broker's metadata lags behind the
+// controller.
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';

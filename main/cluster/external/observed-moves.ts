@@ -1,6 +1,6 @@
-// Tracks the reassignments of an external cluster. Replica lists come from a broker and reassignments from the
-// controller, so a reassignment can start or end between the two responses. A reassignment is therefore attached to a
-// partition only if both responses list the same replicas for it.
+// Tracks the reassignments of an external cluster. A poll gets the replica lists from a broker and the reassignments
+// from the controller, so a reassignment can start or end between the two responses. To stay consistent, a reassignment
+// is shown only if both responses list the same replicas for its partition.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -46,8 +46,8 @@ export class ReassignmentObserver {
   }
 
   /**
-   * Attaches reassignments to the topics' partitions. `reported` is the list fetched from the controller in the same
-   * poll.
+   * Returns `topics` with each reassignment added to its partition. `reported` is the result of `poll` in the same
+   * cycle.
    */
   join(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
     const earlier = this.#last;
@@ -66,8 +66,8 @@ export class ReassignmentObserver {
 }
 
 function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
-  // The broker's metadata may still show a reassignment that the controller has ended. Treat that reassignment as in
-  // progress while one of its added replicas is out of sync.
+  // The broker's metadata may lag and still list the replicas of a reassignment that the controller no longer reports.
+  // Keep showing the previous poll's reassignment while any of its added replicas is out of sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [reported, unfinished].find(
     (each) => each !== undefined && haveSameIds(each.replicas, partition.replicas),

@@ -1,5 +1,5 @@
-// Converts a poll into the per-broker reports that the cluster view consumes. Each report contains what changed since
-// the previous poll. Pure.
+// Converts a poll of an external cluster into one report per broker, like the telemetry that local brokers send. Each
+// report contains the changes since the previous poll.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterReport, ObservedReplica } from '../view/cluster-report.ts';
@@ -9,12 +9,12 @@ import type { ClusterObservation } from './observation.ts';
 type Partition = TopicReport['partitions'][number];
 
 /**
- * The number of records that each broker has received since the first poll, measured as the growth of the partitions
- * that it leads.
+ * The number of records that each broker has received since the first poll, by broker id. It is estimated from the high
+ * watermarks of the partitions that the broker leads.
  */
 export type MessagesInByBroker = Map<number, number>;
 
-/** Builds one report per broker, and adds the new records to `messagesIn`. */
+/** Builds one report per broker, and updates the record counts in `messagesIn`. */
 export function buildBrokerReports(
   before: ClusterObservation | null,
   after: ClusterObservation,
@@ -57,8 +57,7 @@ export function buildBrokerReports(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // A broker that leads partitions but reported offsets for none of them did not respond. Its message count is
-        // then unknown, so omit it.
+        // If a leader returned no offsets at all, its record count is unknown, so omit the counter.
         counters: leading.has(id) && !reporting.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]

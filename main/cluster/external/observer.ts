@@ -1,5 +1,5 @@
-// Polls an external cluster as an ordinary client. If the cluster rejects or does not support a request, the poll
-// records the missing data with the reason. A poll fails only if no broker responds.
+// Polls an external cluster as an ordinary client. Only the first Metadata request must succeed. If a later request
+// fails, the poll still returns the rest of its data.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { QuorumView } from '../../contract/views.ts';
@@ -32,8 +32,8 @@ const earliest = -2;
 /** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
 /**
- * Slowly changing data (log start offsets and log sizes) is fetched only once in this many polls, and whenever a new
- * topic appears.
+ * Log start offsets and log sizes change slowly, so only every tenth poll is a full poll that refreshes them. A poll
+ * that finds a new topic is also a full poll.
  */
 const fullPollInterval = 10;
 const firstVersionWithFencedBrokers = 2;
@@ -51,7 +51,10 @@ export class ClusterObserver {
   #topics: ReadonlySet<string> = new Set();
   #sizes: ClusterObservation['sizes'] = new Map();
   #sizesGap: string | null = null;
-  /** True if a responsive broker failed to report its log sizes. The next poll then requests them again. */
+  /**
+   * True if the log sizes of a broker could not be fetched although it passes its health checks. The next poll then
+   * requests the sizes again.
+   */
   #areSizesMissing = false;
   #starts = new Map<string, number>();
   /** Last observed high watermarks, keyed by {@link endKey}. They are kept while a partition has no leader. */
@@ -69,7 +72,10 @@ export class ClusterObserver {
     this.#pollCount = 0;
   }
 
-  /** Polls the cluster once. Throws ClusterError if no broker responds or the login fails. */
+  /**
+   * Polls the cluster once. Throws ClusterError if the Metadata request fails, for example because no broker responds
+   * or the login is rejected.
+   */
   async poll(): Promise<ClusterObservation> {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new MissingPollData();
@@ -82,8 +88,8 @@ export class ClusterObserver {
     const polledGroups = this.#groups.poll(this.#client, gaps);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
-      // Fetch the log end offsets after the committed offsets. In the opposite order, a consumer that keeps up could
-      // appear to have committed beyond the log end.
+      // Fetch the end offsets after the committed offsets. Otherwise a consumer that keeps up could appear to have
+      // committed beyond the end of the log.
       polledGroups.then(() => this.#ends(topics, isFullPoll, gaps)),
       fetchMinInSyncReplicas(this.#client, topics, gaps),
       polledGroups,
@@ -91,7 +97,8 @@ export class ClusterObserver {
       // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
       quorum.then((observed) => (observed.isControllerSilent || !listsReassignments ? null : this.#moves.poll(gaps))),
       this.#hidden.poll(this.#topics),
-      // During a reassignment, fetch log sizes on every poll, because they are the only measure of its progress.
+      // During a reassignment, fetch log sizes on every poll, because they are the only measure of the reassignment's
+      // progress.
       isFullPoll || this.#moves.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
@@ -171,7 +178,10 @@ export class ClusterObserver {
     );
   }
 
-  /** Queries the leaders in parallel, with one request at a time per leader. */
+  /**
+   * Sends ListOffsets to all leaders in parallel, one request at a time per leader. Returns the offsets by
+   * `topic-partition`.
+   */
   async #offsets(
     partitions: readonly { readonly topic: string; readonly partition: number; readonly leader: number }[],
     timestamp: number,
@@ -234,7 +244,7 @@ export class ClusterObserver {
 
   async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<ObservedQuorum> {
     const emptyQuorum = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
-    // Before KRaft, the controller is the broker that Metadata names.
+    // A ZooKeeper cluster has no quorum to describe, so take the controller id from the Metadata response.
     if (!this.#client.serves(describeQuorumApi as Api))
       return { ...emptyQuorum, leaderId: nodeIdOrNull(metadata.controllerId) };
     try {
@@ -263,7 +273,7 @@ type ObservedQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 
-/** Errors that occur briefly during a leader change. They are not reported as missing data. */
+/** Errors that occur briefly during a leader change, and are therefore not shown to the user. */
 const transientErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,

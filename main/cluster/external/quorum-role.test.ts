@@ -6,7 +6,7 @@ function roles(...fetchTimes: (number | null)[]): string[] {
   return replicas.map((replica) => deriveQuorumRole(replica, 0, replicas));
 }
 
-test('a voter that has stopped fetching, or has never fetched, is shown as unreachable instead of as a follower', () => {
+test('a voter with an old or missing last fetch time is shown as unreachable', () => {
   expect(roles(40_000, 39_600, 3000, null)).toEqual(['leader', 'follower', 'unreachable', 'unreachable']);
 });
 

@@ -1,4 +1,5 @@
-// Derives a quorum node's role from DescribeQuorum, which lists every voter whether or not it is alive. Pure.
+// Derives a quorum node's role from a DescribeQuorum response. The response also lists dead voters, so their last fetch
+// time is used to recognize them. Pure.
 
 import type { QuorumDescription } from '../../contract/quorum-views.ts';
 
@@ -12,8 +13,8 @@ const unreachableAfterMs = 5000;
 
 export function deriveQuorumRole(replica: Replica, leaderId: number, replicas: readonly Replica[]): string {
   if (replica.id === leaderId) return 'leader';
-  // Use the leader's own last fetch timestamp as "now", because the leader reports its current time there. Version 0 of
-  // the DescribeQuorum response has no timestamps.
+  // The leader reports its current time as its own last fetch time, so use that as "now". It is null with
+  // DescribeQuorum version 0, which has no timestamps.
   const nowMs = replicas.find(({ id }) => id === leaderId)?.lastFetchMs ?? null;
   if (nowMs !== null && nowMs - (replica.lastFetchMs ?? -Infinity) >= unreachableAfterMs) return 'unreachable';
   return replica.isVoter ? 'follower' : 'observer';

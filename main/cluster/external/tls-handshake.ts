@@ -1,5 +1,5 @@
-// Client-side TLS: a handshake that reports the server's certificate and any verification error, and a Network that
-// encrypts its connections. An untrusted certificate is inspected, but no data is sent over its connection.
+// Client-side TLS. `tlsHandshake` reports the server's certificate even if it is untrusted, so that the connection test
+// can explain the problem. `wrapNetworkWithTls` rejects such a server before sending any data.
 
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
@@ -21,13 +21,13 @@ type Handshake = {
   readonly socket: TLSSocket;
   readonly version: string;
   readonly certificate: PeerCertificate | null;
-  /** The OpenSSL or Node error code, or null if the certificate is trusted and matches the host. */
+  /** The OpenSSL or Node code of the verification error, or null if the certificate is trusted and matches the host. */
   readonly problem: string | null;
 };
 
 /**
- * Connects and performs the TLS handshake. Throws NetworkError with the code `refused`, `unreachable` or `timeout`, or
- * `handshake` if negotiation fails.
+ * Connects and performs the TLS handshake. Throws NetworkError if either fails, but not for an untrusted certificate,
+ * which is reported in `problem`.
  */
 export async function tlsHandshake(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });

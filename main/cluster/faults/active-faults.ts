@@ -1,5 +1,5 @@
-// The active faults of one cluster. Faults are validated when added, kept until cleared, and handed to each broker that
-// starts.
+// The faults that are currently injected into one cluster. A fault is validated when it is added, and also applies to
+// brokers that start later.
 
 import type { ActiveFault, Fault, HeldMessage } from '../../core/faults.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -26,7 +26,9 @@ export class ActiveFaults {
     return this.#faults;
   }
 
-  /** Throws ClusterError if a fault is invalid for this cluster or the limit would be exceeded. */
+  /**
+   * Throws ClusterError if a fault is invalid for this cluster, or if adding the faults would exceed `activeFaultsMax`.
+   */
   check(faults: readonly Fault[]): void {
     for (const fault of faults) {
       const problem = findFaultProblem(fault, this.#brokerIds());
@@ -74,7 +76,7 @@ export class ActiveFaults {
     return this.#faults.find(({ id }) => id === faultId) ?? null;
   }
 
-  /** Stores or updates the message that a `hold` fault has caught. */
+  /** Stores or updates the details of the request or response that a `hold` fault has paused. */
   noteHeld(faultId: string, held: HeldMessage): void {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
   }

@@ -21,7 +21,7 @@ test.each<[Partial<ErrorFault>, string]>([
   expect(findFaultValidationError({ ...fault, ...change })).toContain(problem);
 });
 
-test('an error fault keeps its count of failed requests for a restarted broker, and is removed when it reaches its limit', async () => {
+test('an error fault passes its failure count to a restarted broker, and is removed at its limit', async () => {
   const control = new FaultControl({
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     brokerIds: () => [1],

@@ -1,4 +1,4 @@
-// Validates the names in an `error` fault. Pure.
+// Validates an `error` fault, which makes a broker fail requests with a chosen error code. Pure.
 
 import { findClosestName } from '../../core/closest-name.ts';
 import { errorFaultApis, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
@@ -14,7 +14,7 @@ export function findErrorCode(name: string): number | null {
   return codesByName.get(name) ?? null;
 }
 
-/** Returns why the fault could never fail a request, or null if it is valid. */
+/** Returns a message that explains why the fault is invalid, or null if it is valid. */
 export function findErrorFaultProblem({ api, code, topic, clientId = null, fail }: ErrorFault): string | null {
   const problem = findApiProblem(api) ?? findCodeProblem(code);
   if (problem !== null) return problem;

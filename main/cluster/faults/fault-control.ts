@@ -1,5 +1,5 @@
-// The part of the supervisor that applies and clears faults on running brokers. A broker is always sent its complete
-// set of faults, never a difference, so a lost or late message cannot leave it in a partial state.
+// The part of the supervisor that injects and clears faults on running brokers. Each update sends a broker its complete
+// set of faults rather than a delta, so a lost or late update cannot leave it with a partial set.
 
 import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerCommand } from '../../broker/contract.ts';
@@ -26,13 +26,13 @@ export type FaultControlOptions = {
 };
 
 /**
- * How long to wait for a broker to confirm a fault update. A timeout is not an error: the update has been sent, and the
- * broker is merely busy or exiting.
+ * How long to wait for a broker to confirm a fault update. A timeout is not an error, because a busy broker still
+ * applies the update later.
  */
 const confirmTimeoutMs = 2000;
 /**
- * A `hold` fault that catches no message is cleared after this time, because the page or command that added the fault
- * may have exited.
+ * A `hold` fault pauses one matching request or response. If none arrives within this time, the fault is cleared,
+ * because the page or command that added it may have exited.
  */
 const waitForMessageMs = 120_000;
 const usedUpFaultsMax = 1000;
@@ -47,7 +47,7 @@ export class FaultControl {
   readonly #expiryTimers = new Map<string, Timer>();
   readonly #messages = new Map<string, HeldMessageReport>();
   /**
-   * The ids of the most recent `error` faults that were removed automatically after failing their configured number of
+   * The ids of recent `error` faults that were removed automatically because they reached their `count` of failed
    * requests.
    */
   #usedUp: readonly string[] = [];
@@ -74,16 +74,16 @@ export class FaultControl {
   }
 
   /**
-   * Resends the faults to the brokers after a broker was added or removed. This is needed because a network fault that
-   * targets all other brokers now covers a different set of links.
+   * Resends the faults after a broker was added or removed, because a network fault that targets all other brokers then
+   * covers different links.
    */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
 
   async clear(faultId: string): Promise<void> {
-    // Clearing an `error` fault that was already removed automatically is not an error. The fault can reach its request
-    // count at any moment, so the caller cannot know whether it is still active.
+    // An `error` fault removes itself when it reaches its `count`, which the caller cannot foresee. Clearing it
+    // afterwards is therefore not an error.
     if (this.#usedUp.includes(faultId)) return;
     await this.#apply([this.#end(faultId, 'fault.clear').fault]);
   }
@@ -104,7 +104,10 @@ export class FaultControl {
     await this.#apply([...removed.map(({ fault }) => fault), ...faults]);
   }
 
-  /** Drops the held message and breaks its connection. Throws ClusterError if the fault holds no message. */
+  /**
+   * Drops the message that a `hold` fault has paused, and breaks that message's connection. Throws ClusterError if the
+   * fault holds no message.
+   */
   async drop(faultId: string): Promise<void> {
     const active = this.#active.find(faultId);
     if (active?.held === undefined) throw noHeldMessageError(faultId);
@@ -115,8 +118,8 @@ export class FaultControl {
   }
 
   /**
-   * Decodes the held message, or returns null if it may contain secrets. Throws ClusterError if the fault holds no
-   * message.
+   * Decodes the message that a `hold` fault has paused. Returns null if the message may contain secrets. Throws
+   * ClusterError if the fault holds no message.
    */
   message(faultId: string): MessageTree | null {
     const fault = this.#active.find(faultId)?.fault;
@@ -125,12 +128,12 @@ export class FaultControl {
     return decodeHeldMessage(fault, report, this.#options.topicNames());
   }
 
-  /** Handles a broker's report that a `hold` fault has caught a message. */
+  /** Handles a broker's report that a `hold` fault has paused a message. */
   held(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
-    // Ignore the report if the fault has already been cleared. The broker releases the message when it receives that
-    // fault update.
+    // Ignore the report if the fault has already been cleared. The broker releases the message as soon as it learns of
+    // that.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
     const subject = summarizeHeldMessageTarget(decodeHeldMessage(fault, report, topicNames()));
@@ -142,7 +145,10 @@ export class FaultControl {
     this.#noteMessage('message.held', faultId, fault, held, faultId);
   }
 
-  /** Handles a broker's report that the sender of a held message has closed its connection. */
+  /**
+   * Handles a broker's report that the client closed its connection while a `hold` fault was pausing its request or
+   * response.
+   */
   givenUp(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
@@ -150,8 +156,7 @@ export class FaultControl {
   }
 
   /**
-   * Handles a broker's report of how many requests an `error` fault has failed. Removes the fault once it has failed
-   * its configured number of requests.
+   * Records how many requests an `error` fault has failed so far, and removes the fault when that reaches its `count`.
    */
   requestsFailed(faultId: string, failedRequests: number): void {
     const fault = this.#active.find(faultId)?.fault;
@@ -170,8 +175,7 @@ export class FaultControl {
   /** Handles the exit of a broker process, and stops waiting for its confirmations. */
   gone(brokerId: number): void {
     this.confirmed(brokerId, Infinity);
-    // End the `hold` faults that had caught a message on this broker, because those messages were lost with its
-    // connections.
+    // End any `hold` fault that was pausing a message on this broker, because the message was lost with the process.
     for (const { id, fault, held } of this.#active.all) {
       if (held !== undefined && fault.brokerId === brokerId) this.#end(id, 'process.exited', 'message.dropped');
     }

@@ -23,7 +23,7 @@ test('a one-way network cut is enforced by the brokers at both ends', () => {
   expect(listBrokersAffectedByFault(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('a network cut between a broker and "everyone" isolates it from all brokers and clients, and leaves other links intact', () => {
+test('cutting a broker off from "everyone" affects its links to all brokers and clients, and no others', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],
@@ -69,7 +69,7 @@ test('disk and clock faults affect only their own broker', () => {
   expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noFaults);
 });
 
-test('a hold fault is enforced by the broker that receives the message, even if another broker sent it', () => {
+test('a hold fault is enforced only by the broker that handles the request, not by its peer', () => {
   const hold: Fault = {
     kind: 'hold',
     brokerId: 1,
@@ -105,11 +105,11 @@ test.each([
   [{ kind: 'loss', brokerId: 1, peer: 2, direction: 'both', share: 1 }, '0 to 0.99, not 1'],
   [{ kind: 'delay', brokerId: 1, peer: 2, direction: 'both', delayMs: -1, jitterMs: 0 }, 'not -1'],
   [{ kind: 'disk-error', brokerId: 1, operations: [], path: null }, 'at least one of read, write, sync'],
-] as const satisfies readonly (readonly [Fault, string])[])('%j is rejected', (fault, message) => {
+] as const satisfies readonly (readonly [Fault, string])[])('the invalid fault %j is rejected', (fault, message) => {
   expect(() => new ActiveFaults(nodeClock(), () => brokerIds).add(fault)).toThrow(message);
 });
 
-test('ActiveFaults.check() rejects a list that contains an invalid fault, and activates none of its faults', () => {
+test('ActiveFaults.check() rejects a list with an invalid fault, and never activates faults', () => {
   const faults = new ActiveFaults(nodeClock(), () => brokerIds);
   const good: Fault = { kind: 'flap', brokerId: 1, peer: 2, direction: 'both', everyMs: 500 };
   expect(() => faults.check([good, { ...good, everyMs: 1 }])).toThrow('must be 10 to 600000, not 1');

@@ -1,4 +1,4 @@
-// Decodes a held message from the bytes that its broker reported. Pure.
+// Decodes a request or response that a `hold` fault has paused, from the bytes that the broker reported. Pure.
 
 import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
@@ -10,8 +10,8 @@ import { findApiByName } from './fault-plan.ts';
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
 
 /**
- * Decodes a held message. Returns null if the broker did not report the message's bytes, which happens for messages
- * that may contain secrets.
+ * Returns the field tree of the paused message. Returns null if the broker withheld the bytes because they may contain
+ * secrets.
  */
 export function decodeHeldMessage(
   { api: name, message }: MessageHold,

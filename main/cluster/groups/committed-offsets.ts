@@ -34,13 +34,15 @@ export function buildOffsetFetchRequest(
   });
 }
 
-/** One group's offsets: either an entry of a batched response, or a whole response of an older version. */
+/**
+ * One group's part of an OffsetFetch response: an element of `groups` from version 8 on, and the whole response before
+ * that.
+ */
 export type OffsetFetchGroupResponse = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
- * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. The returned
- * `errorCode` includes partition-level errors, so that an offset with a pending transactional commit is not mistaken
- * for a missing offset.
+ * Extracts a group's committed offsets. Partitions without a commit are omitted. The returned `errorCode` also reflects
+ * partition errors, so that a pending transactional commit is not mistaken for a missing offset.
  */
 export function extractCommittedOffsets(
   group: OffsetFetchGroupResponse,

@@ -1,5 +1,5 @@
-// Handlers of the Groups screen: describing a group, previewing and resetting offsets, and deleting a group or its
-// offsets. Kafka's error messages are passed through unchanged.
+// Backend for the Groups screen. It describes and deletes groups, and resets, deletes and restores their offsets.
+// Kafka's error messages are passed through unchanged.
 
 import type { OffsetResetInput, OffsetTarget } from '../../contract/endpoints/groups.ts';
 import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';
@@ -102,9 +102,8 @@ export class GroupAdmin {
   }
 
   /**
-   * Fetches a group's committed offsets before the group is deleted, so that the deletion can be undone. Returns an
-   * empty map on failure, because the deletion must work even if the user may not read the offsets or a transaction is
-   * committing them.
+   * Fetches a group's committed offsets, so that deleting the group can be undone. Returns an empty map if that fails
+   * with a ClusterError, because deletion must also work for a user who may not read the offsets.
    */
   async #fetchCommittedOrEmpty(groupId: string): Promise<CommittedOffsets> {
     try {
@@ -130,7 +129,10 @@ export class GroupAdmin {
     return describeGroup(this.#client, this.#coordinator, groupId);
   }
 
-  /** Returns why the offsets cannot be reset, worded like kafka-consumer-groups, or null if they can. */
+  /**
+   * Returns a message that explains why the group's offsets cannot be reset, or null if they can. For an active group,
+   * the wording follows kafka-consumer-groups.
+   */
   async #findResetBlocker(groupId: string): Promise<string | null> {
     const { type, state, members } = await this.#describe(groupId);
     if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;

@@ -1,4 +1,5 @@
-// Sends requests to a group's coordinator, and retries with a new lookup while the coordinator is moving or loading.
+// Sends requests to a group's coordinator. While the coordinator is moving or loading, it looks the coordinator up
+// again and retries.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -33,8 +34,8 @@ export class GroupCoordinatorClient {
   }
 
   /**
-   * Sends a request to the group's coordinator, with retries. The `errorSource` callback picks the element of the
-   * response whose error code shows whether the coordinator has moved or is loading.
+   * Sends a request to the group's coordinator, and retries while the coordinator is moving or loading. `errorSource`
+   * returns the part of the response whose error code is checked for that.
    */
   async ask<Q, P>(
     groupId: string,

@@ -10,7 +10,10 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireGroupOk, type GroupCoordinatorClient } from './group-coordinator.ts';
 import { describeNonClassicGroup } from './non-classic-groups.ts';
 
-/** Describes a group of any type. Throws ClusterError on failure, including when the group does not exist. */
+/**
+ * Describes a group of any type. Throws ClusterError if the coordinator returns an error. For an unknown group, older
+ * brokers return the state "Dead" instead of an error.
+ */
 export async function describeGroup(
   client: ClusterClient,
   coordinator: GroupCoordinatorClient,
@@ -19,7 +22,7 @@ export async function describeGroup(
   const body = { groups: [groupId] };
   const response = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
   const group = response.groups[0];
-  // DescribeGroups reports consumer (KIP-848), share and streams groups as "Dead".
+  // DescribeGroups reports consumer (KIP-848), share and streams groups as dead or not found, so try their own APIs.
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
     const modern = await describeNonClassicGroup(client, groupId);
     if (modern !== null) return modern;
@@ -51,8 +54,8 @@ export function toClassicMemberDetail(
 type Embedded<T> = { decode(reader: WireReader, version: number): T; readonly versions: { readonly max: number } };
 
 /**
- * Decodes a version-prefixed consumer protocol message. A version newer than the schema is read as the latest known
- * one.
+ * Decodes a classic consumer's subscription or assignment, or returns null if it is malformed. An unknown newer version
+ * is decoded as the latest known one.
  */
 function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   if (bytes.length < 2) return null;

@@ -56,8 +56,8 @@ export function describeNonClassicGroups(
 }
 
 /**
- * Describes a consumer (KIP-848), share or streams group. Returns null if there is no such group, or if the cluster
- * does not support these types.
+ * Describes a consumer (KIP-848), share or streams group by trying each type's API in turn. Returns null if none
+ * succeeds.
  */
 export async function describeNonClassicGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
   const coordinator = await client.coordinatorOf(groupId);
@@ -91,7 +91,10 @@ function namedMember(member: NamedMember): Omit<GroupMemberDetail, 'instanceId'>
 
 type StreamsGroup = StreamsGroupDescribeResponse['groups'][number];
 
-/** An active task for partition N reads partition N of every source topic in its subtopology. */
+/**
+ * Converts a streams group member, deriving its assigned partitions from its active tasks. The task for partition N
+ * reads partition N of every source topic in its subtopology.
+ */
 function streamsMember({ topology }: StreamsGroup, member: StreamsGroup['members'][number]): GroupMemberDetail {
   const { memberId, instanceId, clientId, clientHost } = member;
   const sources = new Map(

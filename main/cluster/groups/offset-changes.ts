@@ -36,7 +36,10 @@ export type OffsetChange = Readonly<v.InferOutput<typeof offsetChange>>;
 const changesMax = 100;
 const offsetsMax = 20_000;
 
-/** Appends a change and drops the oldest ones beyond the limits. The newest change is kept whatever its size. */
+/**
+ * Appends an offset change to the history, and drops the oldest changes beyond `changesMax` or `offsetsMax`. The new
+ * change is always kept, however large it is.
+ */
 export function appendOffsetChange(changes: readonly OffsetChange[], change: OffsetChange): readonly OffsetChange[] {
   const kept = [change];
   let offsets = change.offsets.length;
@@ -52,8 +55,8 @@ type UndoPlan = {
   /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
   /**
-   * A partition whose committed offset was modified after the change that is being undone, with its current offset.
-   * Null if there is no such partition.
+   * A partition whose offset has changed again since the change being undone, or null if there is none. `now` is its
+   * current offset.
    */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };

@@ -14,7 +14,7 @@ const plan = (target: Parameters<typeof planOffsetReset>[1], offsets: Partial<Pa
   return [row?.after, row?.skipped, row?.readAgain];
 };
 
-it('each reset target reports how many records are skipped or consumed again', () => {
+it('a reset plan counts the records that are skipped or consumed again, for each kind of target', () => {
   expect(plan({ to: 'earliest' })).toEqual([10, 0, 40]);
   expect(plan({ to: 'latest' })).toEqual([80, 30, 0]);
   expect(plan({ to: 'offset', offset: 55 })).toEqual([55, 5, 0]);
@@ -33,6 +33,6 @@ it('records deleted by retention count as neither skipped nor consumed again', (
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });
 
-it('a partition without a committed offset reports nothing skipped or consumed again', () => {
+it('a reset of a partition without a committed offset counts no skipped or repeated records', () => {
   expect(plan({ to: 'latest' }, { committed: null })).toEqual([80, 0, 0]);
 });

@@ -36,7 +36,8 @@ export function planOffsetReset(
 function planRow(offsets: PartitionResetInput, target: OffsetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
-  // Start counting at the log start offset or later, because deleted records are neither skipped nor consumed again.
+  // Count from the committed offset, but not from below the log start offset, because deleted records are neither
+  // skipped nor consumed again.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
     topic,

@@ -80,7 +80,7 @@ test('a reset and its undo work even if the change cannot be saved to disk', asy
   expect(await committed()).toEqual(before);
 });
 
-test('undo restores offsets, metadata and leader epochs, and deletes offsets that did not exist', async () => {
+test('undo restores offsets, metadata and leader epochs, and deletes offsets that the reset created', async () => {
   expect(await last()).toBeNull();
   await settle(admin['groups.reset'](toStart));
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
@@ -120,7 +120,7 @@ test('undo is rejected after the group has committed new offsets', async () => {
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
-  // After an hour, a change that cannot be undone is no longer reported.
+  // After an hour, the UI no longer shows a change that cannot be undone.
   stored = stored.map((change) => ({ ...change, wallMs: change.wallMs - 3_700_000 }));
   open();
   expect(await last()).toBeNull();

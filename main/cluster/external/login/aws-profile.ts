@@ -13,8 +13,8 @@ const externalCredentialSettings = [
 ];
 
 /**
- * Reads the credentials of one profile. Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file)
- * headings, and the output of `aws configure export-credentials`, which has no headings. Throws ClusterError.
+ * Reads the credentials of one AWS profile. Both `[NAME]` and `[profile NAME]` section headings are accepted. Text
+ * without headings is read as output of `aws configure export-credentials`. Throws ClusterError.
  */
 export function readAwsProfile(text: string, name: string, path: string): AwsCredentials {
   const values = new Map<string, string>();
@@ -47,7 +47,10 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
   return { accessKeyId, secretAccessKey, sessionToken: values.get('aws_session_token') ?? null };
 }
 
-/** Reads every `--format` of `aws configure export-credentials`: shell, PowerShell and cmd variables, and JSON. */
+/**
+ * Parses the output of `aws configure export-credentials` in any format: JSON, or variables for a Unix shell,
+ * PowerShell or cmd. Returns null if the keys are missing.
+ */
 function readExportedCredentials(text: string): AwsCredentials | null {
   const value = (name: string): string | null => {
     const assignment = String.raw`(?:^\s*(?:export |set |\$Env:)?|[{,]\s*)"?(?:AWS_)?${name}"?\s*[=:]\s*["']?([^\s"',]+)`;

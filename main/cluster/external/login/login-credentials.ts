@@ -1,5 +1,5 @@
-// Resolves a connection's SASL credentials from the form, the environment or a file that the user named. No other
-// source is consulted, including cloud instance metadata.
+// Resolves a connection's SASL credentials. They come from the connection form, from environment variables or from a
+// file that the user named. No other source is ever consulted, not even cloud instance metadata.
 
 import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
 import { readClientConfig, type ClientConfig } from '../../../serde/client-config/client-config.ts';
@@ -14,7 +14,7 @@ import { createMskIamToken, awsRegionOfHost } from './msk-token.ts';
 import type { AwsCredentials } from './sigv4.ts';
 import { OAuthTokenProvider } from './token-endpoint.ts';
 
-/** Access to the credential sources outside the form: environment variables and files. */
+/** Access to the environment variables and files from which credentials can be read. */
 export type CredentialSources = {
   readonly clock: Clock;
   variable(name: string): string | undefined;
@@ -32,8 +32,8 @@ export function resolveSaslCredentials(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
   /**
-   * `host` is the first bootstrap host. `trusted` holds the connection's CA certificates, which supplement the
-   * platform's trust store.
+   * `host` is the first bootstrap host, from which the AWS region can be derived. `trusted` holds the connection's CA
+   * certificates, which are also trusted for the OAuth token endpoint.
    */
   { host, trusted }: { readonly host: string; readonly trusted: string | null },
   sources: CredentialSources,
@@ -76,14 +76,15 @@ function givenLogin(
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
   const text = textFrom(loginFrom.path, sources);
   const config = readLoginFile(text, loginFrom.path, loginFrom.profile);
-  // The file contains either just the secret, as with container secrets, or a whole client configuration.
+  // A file that is not a client configuration contains just the secret, as a Docker or Kubernetes secret does.
   if (config === null) return { user, password: text.trim() };
   return { user: config.user ?? user, password: config.password ?? '' };
 }
 
 /**
- * Parses a client configuration file, or returns null if the text is not one. `profile` is used only if the file
- * contains several profiles, because a saved connection may still carry the name of an unrelated AWS profile.
+ * Parses a client configuration file, or returns null if the text is not one. It first tries without `profile`, because
+ * a saved connection may still carry an unrelated AWS profile name. `profile` is used only if the file has several
+ * profiles to choose from.
  */
 function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
   try {

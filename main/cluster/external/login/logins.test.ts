@@ -166,7 +166,7 @@ test('a static token is sent unchanged, and the reason for a rejection is report
   expect(await loginOf(settings, { password: 'another' })).toContain('invalid_token');
 });
 
-test('AWS keys from the form, the environment or a named profile sign the login', async () => {
+test('an MSK IAM login is signed with AWS keys from the form, the environment or a named profile', async () => {
   const known = new Map([
     ['AKIDFORM', 'form/secret'],
     ['AKIDENV', 'env+secret'],
@@ -233,7 +233,7 @@ function judgeSignature(token: string, secrets: ReadonlyMap<string, string>): st
   return keyId;
 }
 
-test('a token endpoint’s error is reported without the client secret that it quotes', async () => {
+test('the client secret is redacted from a token endpoint’s error message', async () => {
   const url = await startTokens(({ authorization }) => ({
     status: 401,
     body: { error: 'invalid_client', error_description: `a+b/c= a%2Bb%2Fc%3D ${authorization}` },

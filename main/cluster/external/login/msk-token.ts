@@ -1,10 +1,10 @@
-// Builds the Amazon MSK IAM login: a presigned URL sent as an OAUTHBEARER token. AWS's signers for non-Java clients
-// work the same way.
+// Builds the token for Amazon MSK's IAM authentication, which is a presigned URL sent through OAUTHBEARER. AWS's signer
+// libraries for non-Java clients work the same way.
 
 import { presignAwsUrl, type AwsCredentials } from './sigv4.ts';
 
 const service = 'kafka-cluster';
-/** The lifetime of the presigned URL. This is the longest that AWS accepts. */
+/** The lifetime of the presigned URL, as in AWS's own signer libraries. */
 const expiresSeconds = 900;
 
 export function createMskIamToken(region: string, credentials: AwsCredentials, atMs: number): string {

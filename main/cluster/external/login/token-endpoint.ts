@@ -21,8 +21,8 @@ export type TokenEndpoint = {
 export type OAuthToken = {
   readonly value: string;
   /**
-   * Removes this token from the cache after a server has rejected it. Returns true if the token came from the cache, in
-   * which case retrying with a fresh token may succeed.
+   * Removes this token from the cache. Call it when a server rejects the token. Returns true if the token was reused
+   * rather than just fetched, in which case a retry with a fresh token may succeed.
    */
   readonly discard: () => boolean;
 };
@@ -40,8 +40,8 @@ const renewAfterLifetimeFraction = 0.8;
 /** Lifetime assumed for a token without `expires_in`. */
 const defaultLifetimeSeconds = 300;
 /**
- * After a transient failure, token requests fail with the same error for this long without contacting the endpoint. A
- * `Retry-After` header overrides this time.
+ * The backoff after a transient failure, unless the response has a `Retry-After` header. During the backoff, the
+ * endpoint is not contacted and the same error is thrown again.
  */
 const transientBackoffMs = 500;
 
@@ -59,7 +59,10 @@ export class OAuthTokenProvider {
     this.#connections = new HttpConnectionPool({ trusted: endpoint.trusted, certificateChain: null, privateKey: null });
   }
 
-  /** Returns the cached token, or fetches a new one when renewal is due. Throws LoginError. */
+  /**
+   * Returns the cached token, or fetches a new one when renewal is due. If the endpoint is temporarily down, the cached
+   * token is used until it expires. Throws LoginError.
+   */
   async token(): Promise<OAuthToken> {
     const cached = this.#cached;
     if (cached !== null && this.#elapsedLifetimeFraction(cached) < renewAfterLifetimeFraction)
@@ -77,8 +80,8 @@ export class OAuthTokenProvider {
   }
 
   /**
-   * Returns the fraction of the token's lifetime that has elapsed. It takes the larger value of the two clocks, because
-   * the monotonic clock stops while the machine sleeps and the wall clock can be set back.
+   * Returns the fraction of the token's lifetime that has elapsed. It uses whichever clock shows more elapsed time,
+   * because the monotonic clock stops while the machine sleeps and the wall clock can be set back.
    */
   #elapsedLifetimeFraction({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
     const { clock } = this.#endpoint;
@@ -144,9 +147,9 @@ export class OAuthTokenProvider {
   }
 
   /**
-   * Requests a token. RFC 6749 (2.3.1) requires the client id and secret to be form-encoded, so that form is tried
-   * first. If the endpoint rejects it, the request is repeated once without the encoding, which is the default of
-   * Kafka's client and the only form that some servers accept.
+   * Requests a token. The first attempt form-encodes the client id and secret, as RFC 6749 (2.3.1) requires. If the
+   * endpoint rejects that, a second attempt sends them unencoded, as Kafka's client does by default. Some servers
+   * accept only the unencoded form. Later requests reuse the form that worked.
    */
   async #requestToken(): Promise<HttpResponse> {
     if (this.#acceptedHeader !== null) return this.#post(this.#acceptedHeader);
