@@ -51,8 +51,8 @@ import type { OffsetReadVisibility } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
- * Bytes read and replayed per event-loop iteration while loading, which takes about 5 ms. Kafka's default buffer size
- * would block the broker for about 100 ms.
+ * The maximum bytes to replay per event-loop iteration while loading. This much takes about 5 ms, whereas Kafka's
+ * default buffer size would block the broker for about 100 ms.
  */
 const loadChunkBytesMax = 256 * 1024;
 
@@ -66,8 +66,8 @@ export type GroupCoordinatorOptions = {
   readonly image: () => MetadataImage;
   readonly shares: Pick<ShareGroupsOptions, 'state' | 'endOffsets'>;
   /**
-   * Returns false if this broker may have lost partition leadership without knowing it. In that case, the coordinator
-   * responds to an OffsetFetch only after replicating a no-op record, which proves that it is still the leader.
+   * Returns false if this broker may have lost leadership without knowing it, for example after a long pause.
+   * OffsetFetch then first replicates a no-op record, to prove that this broker still leads the offsets partition.
    */
   readonly isLeadershipCertain?: () => boolean;
   /**
@@ -131,8 +131,8 @@ export class GroupCoordinator {
     for (const { topic, partition, registration } of following) {
       if (topic === offsetsTopic) this.onResignation(partition, registration.leaderEpoch);
     }
-    // Delete the committed offsets of every deleted topic, even if this delta recreates it under the same name. All
-    // stored offsets belong to the old topic, because none can have been committed for the new one yet.
+    // Delete the committed offsets of every deleted topic. This is also right if the same delta recreates the topic,
+    // because the new topic cannot have commits yet.
     const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
@@ -175,7 +175,6 @@ export class GroupCoordinator {
     this.#runtime.onResignation(partition, leaderEpoch);
   }
 
-  /** Deletes the committed offsets of deleted topics. */
   #forgetOffsetsOf(topics: ReadonlySet<string>): void {
     this.#runtime.writeEverywhere((machine) => ({
       records: machine.offsets.tombstonesOfTopics(topics),
@@ -245,8 +244,8 @@ export class GroupCoordinator {
     return this.#write(
       this.partitionFor(request.groupId),
       (machine) => machine.membership.heartbeat(request),
-      // A Heartbeat succeeds while the offsets partition is still loading, because the coordinator cannot yet determine
-      // whether the member is invalid.
+      // While the offsets partition is loading, the member cannot be validated. Report success, so that the member does
+      // not rejoin needlessly.
       (code) => ({ errorCode: code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.NONE : code }),
     );
   }
@@ -326,8 +325,8 @@ export class GroupCoordinator {
     }
     // Run the OffsetFetch as a write operation, so that it waits for in-flight offset commits and includes them.
     //
-    // If this broker may have lost leadership, also append a no-op record. Only the current leader can replicate that
-    // record. Without this check, a coordinator that resumes after a long pause could return stale offsets.
+    // If this broker may have lost leadership, also append a no-op record, which only a current leader can replicate.
+    // This keeps a deposed coordinator from returning stale offsets.
     const operation = (machine: GroupStateMachine): GroupCoordinatorResult<FetchedOffsets> => ({
       records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,
@@ -340,8 +339,8 @@ export class GroupCoordinator {
   }
 
   /**
-   * Handles TxnOffsetCommit. `verificationGuard` shows that the transaction coordinator has verified the transaction,
-   * and is null if the transaction is already open in the log.
+   * Handles TxnOffsetCommit. `verificationGuard` is the proof that the transaction coordinator has verified the
+   * transaction. It is null if the transaction is already open in the log.
    */
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,
@@ -474,9 +473,8 @@ export function buildTxnOffsetCommitErrorResponse(
 }
 
 /**
- * Maps an internal error to the code that OffsetFetch returns. Replication errors become NOT_COORDINATOR, which makes
- * consumers rediscover the coordinator and retry. COORDINATOR_NOT_AVAILABLE is avoided because consumers before 3.9 do
- * not handle it in OffsetFetch.
+ * Maps an internal error to the code that OffsetFetch returns. Replication errors become NOT_COORDINATOR rather than
+ * COORDINATOR_NOT_AVAILABLE, because consumers before Kafka 3.9 do not retry OffsetFetch on the latter.
  */
 function fetchErrorCode(code: number): number {
   switch (code) {

@@ -11,8 +11,8 @@ export function createBoundedSettingReader(number: (name: string) => number): (n
 }
 
 /**
- * Returns a function that reads a group's effective setting: its override `<prefix>.<name>` clamped to the broker's
- * bounds, or the broker's value if there is no override.
+ * Returns a function that reads a group's effective setting. The group config `<prefix>.<name>` overrides the broker's
+ * value, and is clamped to the broker's bounds.
  */
 export function createGroupSettingReader(
   image: MetadataImage,

@@ -174,8 +174,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Returns the group that the record applies to, creating it if necessary. Returns null if the record removed the
-   * group or is a tombstone for a group that does not exist.
+   * Returns the group that a record applies to, creating it if necessary. Returns null if there is nothing to apply:
+   * the record deletes the whole group, which is done here, or it is a tombstone for an unknown group.
    */
   #groupForRecord<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
     record: ConsumerGroupRecord | ShareGroupRecord | StreamsRecord,
@@ -196,7 +196,10 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     return group;
   }
 
-  /** Journals the effects of a replayed record. Nothing is journaled while the partition is loading. */
+  /**
+   * Adds journal events for the ownership and state changes that a record caused. Does nothing while the partition is
+   * loading.
+   */
   #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;
     this.#context.ownership.applied(group, record);
@@ -227,7 +230,10 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     return group instanceof ShareGroup ? toPartitionIndexesByTopic(group.topics.initialized) : new Map();
   }
 
-  /** Called when topics were created, changed or deleted. */
+  /**
+   * Makes the groups that use any of the named topics refresh their topic metadata at the next heartbeat. New topics
+   * also make regex subscriptions due for another resolution.
+   */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);
     for (const group of this.groups.values()) {
@@ -249,8 +255,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       return;
     }
     if (this.groups.get(groupId) === null) {
-      // Offsets without a group record come from consumers with manually assigned partitions. Create an empty classic
-      // group without a protocol type for them, which Kafka calls a simple group.
+      // An offset for an unknown group comes from a standalone consumer or an admin client. Create what Kafka calls a
+      // simple group: an empty classic group without a protocol type.
       this.groups.put(new ClassicGroup(groupId, null), offset);
     }
     const committed = {
@@ -305,8 +311,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     for (const group of this.groups.revertFrom(offset)) {
       if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
-      // If the rollback restored an earlier group under this id, as after a failed protocol migration, restart the
-      // timers of that group's members.
+      // The rollback may have restored an earlier group under this id, for example after a failed protocol migration.
+      // Restart the timers of its members.
       const restored = this.groups.get(group.groupId);
       if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
       else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);

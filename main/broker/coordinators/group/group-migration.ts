@@ -102,9 +102,8 @@ export class GroupMigration {
     member: ClassicGroupMember,
     refuse: (why: string) => CoordinatorError,
   ): ConsumerGroupMember {
-    // If the member has no metadata for the group's selected protocol, use the metadata of its own first protocol. This
-    // happens before the first generation, when no protocol is selected yet, or if a later member does not support the
-    // selected protocol.
+    // Fall back to the member's first protocol if it has no metadata for the group's protocol. For example, no protocol
+    // is selected before the first generation.
     const metadata = member.metadata(classic.protocolName ?? '') ?? member.protocols[0]?.metadata ?? null;
     const assignment = readAssignment(member.assignment);
     const subscription = metadata === null ? null : readSubscription(metadata);
@@ -175,7 +174,7 @@ export class GroupMigration {
     );
   }
 
-  /** Downgrades the group without the leaving members. The remaining members then go through a classic rebalance. */
+  /** Converts the group to a classic group that excludes the `leaving` members, and starts a classic rebalance. */
   downgrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): GroupCoordinatorResult<null> {
     const { groupId } = group;
     const gone = new Set(leaving.map(({ memberId }) => memberId));
@@ -197,8 +196,7 @@ export class GroupMigration {
   ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // The records in `before` have already moved the replaced static member's state to the new member id. The member
-    // tombstones must therefore use the new member id.
+    // The records in `before` rename the static member to its new member id, so its tombstones must use that id too.
     const tombstones = group
       .tombstones()
       .map((record) =>
@@ -224,8 +222,8 @@ export class GroupMigration {
     groups.put(classic, nextOffset());
     for (const member of classic.members.values()) this.#rebalance.touch(classic, member);
     changed(group.groupId);
-    // Do not replay these records: the classic group was installed in memory above, because the rebalance needs it
-    // immediately. The group registry rolls that change back if the write fails.
+    // Skip the replay of these records, because the classic group is already installed in memory. The group registry
+    // rolls that back if the write fails.
     return { records: [...tombstones, record], response: null, isReplayed: false };
   }
 

@@ -56,7 +56,6 @@ export class GroupOffsets {
   readonly #rebalance: GroupRebalance;
   readonly #store: OffsetStore;
 
-  /** Returns the number of committed offsets across all groups. */
   count(): number {
     return this.#store.count();
   }
@@ -77,8 +76,8 @@ export class GroupOffsets {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
-      // The group does not exist. A commit that carries a generation or member epoch is rejected. A commit without one
-      // is accepted, and replaying it creates an empty classic group (a simple group).
+      // The group does not exist, so reject a commit that claims to come from a member. Other commits are accepted, and
+      // create the group when they are replayed.
       if (request.generationIdOrMemberEpoch >= 0) {
         throw new CoordinatorError(
           apiVersion >= groupNotFoundFrom ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
@@ -142,9 +141,10 @@ export class GroupOffsets {
   }
 
   /**
-   * Returns the topic's current id, used to hide offsets that were committed for a deleted topic with the same name.
-   * Those stale offsets remain if the group had no coordinator when the topic was deleted. Kafka would return them for
-   * the recreated topic.
+   * Returns the topic's current id, or the zero UUID if the topic does not exist.
+   *
+   * Callers use the id to hide the offsets of an earlier topic with the same name. Such offsets survive if the topic
+   * was deleted while the group had no coordinator. Kafka would return them.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
@@ -236,7 +236,9 @@ export class GroupOffsets {
 
   // ── expiry ──
 
-  /** Returns tombstones for the group's expired offsets, and whether the group has no other offsets. */
+  /**
+   * Returns tombstones for the group's expired offsets. `isAll` is true if the group has no offsets left afterwards.
+   */
   expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAll: boolean } {
     const { groupId } = group;
     const records: GroupCoordinatorRecord[] = [];
@@ -262,16 +264,16 @@ export class GroupOffsets {
 }
 
 /**
- * Returns a function that gives the start of an offset's retention period, or null if the group's offsets cannot expire
- * in its current state.
+ * Returns a function that gives the time from which an offset's retention is counted. Returns null if the group's
+ * offsets cannot expire in its current state.
  */
 function retentionStart(group: Group): ((committed: OffsetAndMetadata) => number) | null {
   const sinceCommit = (committed: OffsetAndMetadata): number => committed.commitTimestampMs;
   if (!(group instanceof ClassicGroup)) return sinceCommit;
   if (group.protocolType === null) return sinceCommit;
   if (group.isEmpty) return (committed) => group.stateTimestampMs ?? committed.commitTimestampMs;
-  // The group has members. Its offsets can expire only if it is a Stable group of consumers whose subscriptions are
-  // known, and only for topics that the group no longer subscribes to.
+  // In a group with members, only the offsets of unsubscribed topics expire. That requires a Stable group whose
+  // subscriptions are known.
   return group.hasConsumers && group.subscribedTopics !== null && group.state === 'Stable' ? sinceCommit : null;
 }
 

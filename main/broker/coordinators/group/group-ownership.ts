@@ -1,6 +1,6 @@
-// Journals every change of partition ownership, for the rebalance visualization. A member owns a partition until it
-// reports having revoked it, or leaves. Memory use is bounded by the number of group members in one
-// `__consumer_offsets` partition.
+// Records changes of partition ownership as journal events, for the rebalance visualization. A member owns a partition
+// until it reports having revoked it, or leaves. Each `__consumer_offsets` partition has one tracker, which keeps one
+// entry per group member.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -23,7 +23,7 @@ type NewerGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 export class PartitionOwnershipTracker {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
-  /** The last journaled partition list as JSON, by group id and member id. */
+  /** Each member's partitions as last written to the journal, in JSON. Keyed by group id and then member id. */
   readonly #lastJournaled = new Map<string, Map<string, string>>();
 
   constructor(journal: Journal, image: () => MetadataImage) {
@@ -81,7 +81,7 @@ export class PartitionOwnershipTracker {
     const { memberId } = record.key;
     const member = group.members.get(memberId);
     if (member === undefined) return this.removed(group.groupId, memberId);
-    // A tombstone means that the member is being removed. The code that removes the member adds the journal event.
+    // Ignore the tombstones of a departing member. Its removal is journaled where it is decided.
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;

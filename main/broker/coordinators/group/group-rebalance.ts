@@ -126,7 +126,10 @@ export class GroupRebalance {
     return group === null ? noOpResult : this.completeJoin(group);
   }
 
-  /** Removes the dynamic members that have not rejoined, and starts the next generation. */
+  /**
+   * Ends the join phase: removes the dynamic members that have not rejoined, and starts the next generation. If only
+   * absent static members remain, it keeps waiting instead.
+   */
   completeJoin(group: ClassicGroup): GroupCoordinatorResult<null> {
     const { groupId } = group;
     this.#context.timers.cancel(joinKey(groupId));
@@ -145,8 +148,8 @@ export class GroupRebalance {
     if (group.isEmpty) {
       const entry = { kind: 'group.empty', groupId, generation: group.generationId } as const;
       group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
-      // Ignore a failure to write this record. After a reload, the previous generation's members would reappear and
-      // then expire with their sessions.
+      // A failure to write this record is harmless. The old members would reappear after a reload, but their sessions
+      // would then expire.
       return { records: [groupMetadataRecord(group, new Map())], response: null, isReplayed: false };
     }
     this.#respondToJoins(group);
@@ -264,7 +267,7 @@ export class GroupRebalance {
     this.prepare(group, `Freshly-loaded group ${groupId} (size ${memberCount}) is over capacity ${groupMaxSize}`);
   }
 
-  /** Restarts the session timers after an upgrade to a consumer group was rolled back. */
+  /** Restarts the session timers of a group that a rollback has restored, for example after a failed upgrade. */
   restored(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);
   }
@@ -290,7 +293,7 @@ export class GroupRebalance {
   }
 }
 
-// NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
+// Separate the parts with NUL, which ids do not contain in practice, so that keys do not collide.
 function sessionKey(groupId: string, memberId: string): string {
   return `session\0${groupId}\0${memberId}`;
 }

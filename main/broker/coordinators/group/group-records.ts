@@ -10,8 +10,8 @@ import { noAssignment } from './classic-group-member.ts';
 export type GroupCoordinatorResult<Response> = CoordinatorResult<GroupCoordinatorRecord, Response>;
 
 /**
- * A decision that writes no records and returns no response. Any responses were already sent through the members' reply
- * callbacks.
+ * The result of an operation that writes no records and has no return value. JoinGroup and SyncGroup responses are sent
+ * through callbacks instead.
  */
 export const noOpResult: GroupCoordinatorResult<null> = { records: [], response: null };
 
@@ -24,7 +24,6 @@ const offsetCommitVersion = 4;
 const offsetCommitWithExpiryVersion = 1;
 const tombstoneVersion = -1;
 
-/** A committed offset, with the same fields in memory and in the log. */
 export type OffsetAndMetadata = {
   readonly offset: number;
   /** The leader epoch of the committed offset, or −1 if unknown. */
@@ -109,9 +108,11 @@ export function offsetCommitRecord(
 }
 
 /**
- * Builds a no-op record that checks whether this broker still leads the offsets partition. If the high watermark passes
- * the record, the in-sync replicas still follow this broker. The record is an offset tombstone for the empty topic
- * name, which no topic can have, so Kafka replays it without effect and compaction removes it.
+ * Builds a no-op record that tests whether this broker still leads the offsets partition: only a current leader can get
+ * it committed.
+ *
+ * The record is an offset tombstone for the empty topic name. No topic has that name, so Kafka replays the record
+ * without effect, and compaction removes it.
  */
 export function leadershipCheckRecord(groupId: string): GroupCoordinatorRecord {
   return offsetTombstone(groupId, '', 0);

@@ -1,5 +1,5 @@
-// The groups of one `__consumer_offsets` partition, keyed by group id. Each change to a group stays in an undo log
-// until the high watermark passes its record, so that the change can be rolled back if the append fails.
+// The groups of one `__consumer_offsets` partition, keyed by group id. A change made by a record stays in an undo log
+// until the high watermark passes that record, so that a failed append can be rolled back.
 
 import { assert } from '../../../core/assert.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -11,7 +11,7 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /** An entry that undoes a change within one group, as opposed to the addition or removal of a whole group. */
+  /** Undoes a change inside a group. The variant above undoes the creation, replacement or removal of a whole group. */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {

@@ -8,10 +8,7 @@ import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { ResolvedRegex } from './consumer-group-records.ts';
 import { xxh3 } from './xxh3.ts';
 
-/**
- * A pending change to one member, whose records are not replayed yet. `before` is null for a joining member, and
- * `after` is null for a leaving one.
- */
+/** A change to one member whose records are not replayed yet. `after` is null if the member leaves. */
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
 export type ConsumerGroupSubscription = {
@@ -77,10 +74,7 @@ export function resolveTopicIds(names: Iterable<string>, image: MetadataImage): 
   return ids;
 }
 
-/**
- * The maximum number of cached topic hashes; the cache is cleared when it is full. An entry is valid until its topic or
- * the brokers change.
- */
+/** The maximum number of cached topic hashes. The cache is cleared when it is full. */
 const topicHashesMax = 10_000;
 const hashFormat = 0;
 

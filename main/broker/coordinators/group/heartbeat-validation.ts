@@ -52,8 +52,8 @@ function joinError(request: ConsumerGroupHeartbeatRequest): string | null {
 }
 
 /**
- * Like Java's `trim().isEmpty()`: all characters up to and including the space, such as control characters, count as
- * blank.
+ * Whether the text is blank as in Java's `trim().isEmpty()`: it has only characters up to U+0020, which includes
+ * control characters.
  */
 export function isBlank(text: string): boolean {
   for (let index = 0; index < text.length; index++) if (text.charCodeAt(index) > space) return false;

@@ -101,7 +101,7 @@ describe('loading a log written by Kafka', () => {
     expect(harness.coordinator.listGroups(all).groups).toEqual([]);
   });
 
-  it('restores topic ids, so an offset is not returned for another topic with the same name', async () => {
+  it('restores the topic id of each offset, and hides the offset from a fetch with another topic id', async () => {
     const harness = await load('billing');
     const send = async (topicId: string): Promise<number | undefined> => {
       const topics = [{ name: 'plain', topicId, partitionIndexes: [0] }];
@@ -122,7 +122,7 @@ describe('members of a consumer group written by Kafka', () => {
     const stored = log.records();
     const memberRecords = stored.filter(({ name }) => name.startsWith('ConsumerGroup')).slice(0, 5);
     expect(memberRecords.map(({ name }) => name)).toContain('ConsumerGroupCurrentMemberAssignment');
-    // Restore only the first batch, when the group still had its member.
+    // Restore only the first batch of the log. At that point, the group still has a member.
     const fresh = new GroupHarness({ 'group.consumer.session.timeout.ms': '45000' });
     fresh.log.restore(Buffer.concat(log.batches.slice(0, 1)));
     fresh.elect();

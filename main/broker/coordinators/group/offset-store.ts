@@ -1,13 +1,13 @@
-// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers. The `newest` layer
-// includes records that are not replicated yet, and serves write operations. The `committed` layer includes only
-// records below the high watermark, and serves read-only requests.
+// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers:
+// - `newest` includes records that are not replicated yet. Write operations use it.
+// - `committed` has only the records below the high watermark. Read-only requests use it.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
 
 type Entry = {
   newest: OffsetAndMetadata | null;
-  /** The offset, in the `__consumer_offsets` log, of the record that set `newest`. */
+  /** The log offset of the `__consumer_offsets` record that set `newest`. */
   newestOffset: number;
   committed: OffsetAndMetadata | null;
 };
@@ -36,8 +36,8 @@ export class OffsetStore {
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
   /**
-   * Whether changes wait for the high watermark before reaching the `committed` layer. False while loading, when
-   * replayed records apply to both layers immediately.
+   * Whether changes are tracked until the high watermark passes them. False while loading, when each record updates
+   * both layers immediately.
    */
   isTracking = false;
 
@@ -62,7 +62,6 @@ export class OffsetStore {
     return this.#groups.keys();
   }
 
-  /** Returns the number of committed offsets across all groups. */
   count(): number {
     let count = 0;
     for (const topics of this.#groups.values()) {
@@ -115,8 +114,8 @@ export class OffsetStore {
       change.entry.newestOffset = change.beforeOffset;
       const { groupId, topic, partition, entry } = change;
       change = this.#changes.at(-1);
-      // Remove the partition's empty entry only if no uncommitted changes remain, because an earlier uncommitted change
-      // may still refer to the entry.
+      // An earlier uncommitted change may still refer to this entry, so drop an empty entry only when no changes
+      // remain.
       if (change === undefined) this.#dropIfVoid(groupId, topic, partition, entry);
     }
   }
@@ -151,8 +150,8 @@ export class OffsetStore {
   }
 
   /**
-   * Applies a transaction's pending offsets on COMMIT, or discards them on ABORT. A non-transactional offset commit
-   * that comes later in the log than the transactional one takes precedence. `markerOffset` is the log offset of the
+   * Applies a transaction's pending offsets on COMMIT, or discards them on ABORT. A pending offset is skipped if a
+   * later record in the log has already set that partition's offset. `markerOffset` is the log offset of the
    * transaction marker.
    */
   endTransaction(producerId: number, type: 'COMMIT' | 'ABORT', markerOffset: number): void {

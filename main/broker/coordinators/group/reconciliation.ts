@@ -1,8 +1,8 @@
-// Moves one consumer group member towards its target assignment (KIP-848). The member first revokes the partitions that
-// it must give up, and stays at its epoch until it has done so. It then receives its new partitions as their previous
-// owners release them.
+// Moves one consumer group member towards its target assignment (KIP-848).
 //
-// stable → unrevoked (must revoke) → stable, or unreleased (waiting for other members) → stable.
+// The member first revokes the partitions that it must give up (state `unrevoked`), and keeps its epoch until it has
+// done so. It then receives its new partitions as their previous owners release them (`unreleased`), and is `stable`
+// once it has them all.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
@@ -32,7 +32,7 @@ export type MemberReconciliationInput = {
   readonly reported: ReportedOwnedPartitions;
 };
 
-/** Returns the member's next state, or the same object if nothing changes. */
+/** Returns the member after one reconciliation step. The result may be a new object even if no field has changed. */
 export function reconcileMemberAssignment(input: MemberReconciliationInput): ConsumerGroupMember {
   const { member, targetEpoch, hasSubscriptionChanged, reported } = input;
   switch (member.state) {
@@ -45,8 +45,8 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
     case 'unreleased':
       return advance(input, member.memberEpoch);
     case 'unknown':
-      // The member's state was written by a newer Kafka version and is not understood here. Fence the member unless it
-      // reports that it owns no partitions.
+      // A newer Kafka version wrote a member state that is unknown here. Fence the member unless it reports owning no
+      // partitions.
       if (reported === null || reported.length > 0) {
         throw new CoordinatorError(
           ErrorCode.FENCED_MEMBER_EPOCH,
@@ -58,8 +58,8 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
 }
 
 /**
- * Whether the member may still own any of the revoked partitions. True if its heartbeat did not list its owned
- * partitions.
+ * Whether the member may still own any of the `revoked` partitions. Assumes that it does if the heartbeat has no
+ * partition list.
  */
 function stillHolds(reported: ReportedOwnedPartitions, revoked: OwnedPartitions): boolean {
   if (reported === null) return true;
@@ -70,8 +70,7 @@ function stillHolds(reported: ReportedOwnedPartitions, revoked: OwnedPartitions)
 }
 
 /**
- * Revokes the member's partitions of topics that it no longer subscribes to. Unlike a full reconciliation step, this
- * assigns nothing and does not advance the member epoch.
+ * Revokes the partitions of topics that the member has unsubscribed from. Assigns nothing and keeps the member epoch.
  */
 function dropUnsubscribed({ member, subscribedTopicIds, reported }: MemberReconciliationInput): ConsumerGroupMember {
   const gone = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
@@ -103,8 +102,7 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // This member's own partitions that are pending revocation are not owned by another member, so they can be assigned
-    // back to this member immediately.
+    // A partition that this member itself was revoking still counts as owned, but can be given back to it immediately.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

@@ -17,8 +17,9 @@ import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/
 
 /**
  * How a heartbeat changed the member's regex:
+ * - `none`: the regex is unchanged.
  * - `changed`: the new regex has not been matched against the topics yet.
- * - `resolved`: the topics that match the new regex are already known.
+ * - `resolved`: the regex was removed, or its matching topics are already known.
  */
 export type RegexChange = 'none' | 'changed' | 'resolved';
 
@@ -37,7 +38,7 @@ type Matching = {
     readonly topics: string[];
   }[];
   readonly names: readonly string[];
-  /** The metadata offset at which `names` was read. Topics created after that offset trigger another resolution. */
+  /** The offset of the metadata image that `names` came from. A topic created after it triggers another resolution. */
   readonly version: number;
   at: number;
 };
@@ -60,8 +61,8 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Handles a change of the member's regex. `mayDescribe` filters the topics that it may match; null allows all. Throws
-   * INVALID_REGULAR_EXPRESSION.
+   * Handles any change of the member's regex, and schedules a resolution if one is due. `mayDescribe` filters the
+   * topics that may match; null allows all. Throws INVALID_REGULAR_EXPRESSION for an invalid regex.
    */
   update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
     const { group, before, after, records } = progress;
@@ -139,8 +140,8 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Writes the topics that each regex matched. As in Kafka, the topics are filtered by the permissions of the member
-   * whose heartbeat triggered the matching.
+   * Builds the records that store each regex's matching topics. As in Kafka, only the member whose heartbeat triggered
+   * the resolution is checked for topic permissions.
    */
   #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupCoordinatorResult<null> {
     const group = this.#context.groups.consumer(groupId);

@@ -62,8 +62,8 @@ export class TransactionalOffsets {
 function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: OffsetCommitTopics): void {
   const { memberId, groupInstanceId, generationId } = request;
   if (group === null) {
-    // The group does not exist. A commit that carries a generation or member epoch is rejected. A commit without one is
-    // accepted, and replaying it creates an empty classic group (a simple group).
+    // The group does not exist, so reject a commit that claims to come from a member. Other commits are accepted, and
+    // create the group when they are replayed.
     if (generationId >= 0) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
@@ -82,7 +82,7 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
     group.validateOffsetCommit(memberId, generationId, offsetCommitValidationVersion, topics);
   } catch (error) {
     if (!(error instanceof CoordinatorError) || error.code !== ErrorCode.STALE_MEMBER_EPOCH) throw error;
-    // Convert STALE_MEMBER_EPOCH to ILLEGAL_GENERATION, because TxnOffsetCommit does not define the former error.
+    // TxnOffsetCommit has no STALE_MEMBER_EPOCH error, so report ILLEGAL_GENERATION instead.
     throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
   }
 }

@@ -1,5 +1,5 @@
-// 64-bit XXH3 with seed 0, the hash that Kafka uses to detect changes to a group's topics. The value is stored in the
-// log, so the algorithm must match. This bigint implementation is slow, but it is rarely called.
+// 64-bit XXH3 with seed 0, the hash that Kafka uses to detect changes to a group's topics. Hashes are stored in the
+// log, so they must equal Kafka's. This bigint implementation is slow, but it is rarely called.
 
 const mask = (1n << 64n) - 1n;
 const prime32 = [0x9e3779b1n, 0x85ebca77n, 0xc2b2ae3dn] as const;

@@ -1,5 +1,5 @@
 // The state of a share group (KIP-932), built from its records. Every mutation returns an undo function, used if the
-// record cannot be appended. The decisions are made in share-heartbeat.ts. A group is Empty without members, and
+// record cannot be appended. Heartbeats are handled in share-heartbeat.ts. A group is Empty without members, and
 // otherwise Stable.
 
 import type { EventId } from '../../../../core/journal.ts';
@@ -36,7 +36,7 @@ export class ShareGroup {
   topics: ShareStatePartitionMetadata = noShareTopics;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
@@ -82,7 +82,7 @@ export class ShareGroup {
     return false;
   }
 
-  // ── offsets (stored by the share coordinator, so commits are rejected) ──
+  // ── offsets: share groups reject OffsetCommit, because the share coordinator stores their progress ──
 
   validateOffsetCommit(): never {
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, `Group ${this.groupId} is not a consumer group.`);
@@ -148,8 +148,7 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
-    // topic change again and retries the write.
+    // The undo also resets the refresh deadline, so that the next heartbeat detects any rolled-back topic change again.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

@@ -1,6 +1,7 @@
-// The group coordinator's API for share groups (KIP-932), with one method per request type. The share coordinators
-// store each group's delivery progress. Many operations therefore write to `__consumer_offsets`, call the share
-// coordinators, and then write the result to `__consumer_offsets`.
+// The group coordinator's API for share groups (KIP-932), with one method per request type.
+//
+// A group's delivery progress is stored by the share coordinators, so many operations have three steps: record the
+// intent in `__consumer_offsets`, call the share coordinators, and record the result.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../../../wire/protocol/errors.ts';
@@ -63,8 +64,8 @@ const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'T
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
 /**
- * Whether a partition list is non-empty and has no negative index. As in Kafka, one invalid list fails the request for
- * the whole group.
+ * Whether a partition list is non-empty and has no negative index. As in Kafka, DescribeShareGroupOffsets fails for the
+ * whole group if any list is invalid.
  */
 const isValidPartitionList = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);
@@ -129,7 +130,7 @@ export class ShareGroups {
 
   // ── offsets ──
 
-  /** If `topics` is null, describes all partitions that the group has state for. */
+  /** Handles DescribeShareGroupOffsets for one group. If `topics` is null, describes all initialized partitions. */
   async describeOffsets({
     groupId,
     topics,
@@ -185,7 +186,7 @@ export class ShareGroups {
         .filter((row) => row.topicId === topicId)
         .map((row) => {
           const { partition: partitionIndex, startOffset, leaderEpoch } = row;
-          // As in OffsetFetch, report share state that cannot be read as "no offset" rather than as an error.
+          // If the share state cannot be read, report "no offset" rather than an error, as OffsetFetch does.
           if (row.errorCode !== ErrorCode.NONE) return { partitionIndex, ...noOffsets };
           const end = endOf.get(row);
           if (end === undefined) return { partitionIndex, startOffset, leaderEpoch, lag: -1 };
@@ -294,8 +295,8 @@ export class ShareGroups {
     operation: (machine: GroupStateMachine) => GroupCoordinatorResult<T>,
   ): Promise<OperationResult<T>> {
     const { runtime, partitionFor } = this.#options;
-    // Capture any CoordinatorError that the operation throws, because the runtime passes only the error code to the
-    // callback and the response also needs the message.
+    // Remember a CoordinatorError from the operation. The response needs its message, but the runtime passes on only
+    // the error code.
     let refusal: CoordinatorError | null = null;
     return new Promise((resolve) =>
       runtime.write(

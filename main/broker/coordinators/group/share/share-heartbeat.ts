@@ -1,6 +1,8 @@
 // Handles ShareGroupHeartbeat (KIP-932). It stores changes to the member, bumps the group epoch if needed, computes the
-// target assignment when it is due, and gives the member its partitions. Partitions without share state are returned to
-// the caller, which initializes them at the share coordinator. They are assigned only after that.
+// target assignment when it is due, and gives the member its partitions.
+//
+// A partition can be assigned only after its state is initialized at the share coordinator. The handler returns
+// uninitialized partitions, and the caller initializes them.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -121,8 +123,8 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Returns the share group or throws GROUP_ID_NOT_FOUND. `what` starts the error message, which differs between a
-   * regular heartbeat and one that leaves the group.
+   * Returns the share group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
+   * Kafka words differently for a leaving member.
    */
   #existing(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
@@ -273,8 +275,8 @@ export class ShareHeartbeatHandler {
 }
 
 function refuseWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
-  // A fenced member may rejoin with epoch 0. The previous epoch is also accepted below, because the last response may
-  // have been lost.
+  // Epoch 0 means that the member is joining or rejoining. Further down, the previous epoch is accepted too, because
+  // the member may have missed the last response.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const known = `than the one known by the group coordinator (${member.memberEpoch})`;
   const ending = 'The member must abandon all its partitions and rejoin.';

@@ -1,7 +1,5 @@
-// Coordinator operations that track which partitions of a share group have state at the share coordinators (KIP-932).
-// They cover initializing state, altering and deleting offsets, and deleting the group. Each method is one write
-// operation on the group's latest state. share-groups.ts sends the requests to the share coordinators between these
-// operations.
+// The write operations that record which partitions of a share group have state at the share coordinators (KIP-932).
+// share-groups.ts runs them before and after its own requests to the share coordinators.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -25,14 +23,18 @@ import {
 } from './share-topics.ts';
 
 /**
- * New start offsets by topic id and partition, and the state epoch to initialize them with at the share coordinator.
+ * A pending AlterShareGroupOffsets: the new start offsets by topic id and partition, and the state epoch to send to the
+ * share coordinator.
  */
 export type PendingOffsetAlteration = {
   readonly stateEpoch: number;
   readonly offsets: ReadonlyMap<string, ReadonlyMap<number, number>>;
 };
 
-/** The partitions whose state must be deleted, and the requested topics that have no state. */
+/**
+ * A pending DeleteShareGroupOffsets: the partitions whose share state must be deleted, and the requested topics that
+ * have no state.
+ */
 export type PendingStateDeletion = {
   readonly partitions: PartitionIndexesByTopic;
   readonly unknownTopics: readonly UnknownTopic[];
@@ -115,8 +117,8 @@ export class ShareOffsets {
   }
 
   /**
-   * Marks all of a group's state for deletion and returns its partitions. Returns null if it has none or is not a share
-   * group.
+   * Marks all of a share group's state for deletion. The response lists the partitions, or is null if there are none or
+   * no such share group exists. Throws NON_EMPTY_GROUP if the group has members.
    */
   beginGroupDeletion(groupId: string): GroupCoordinatorResult<PartitionIndexesByTopic | null> {
     const group = this.#find(groupId);

@@ -76,8 +76,8 @@ export function shareTopicsRecord(
 }
 
 /**
- * Returns the subscribed partitions that have no share state yet. This includes partitions whose initialization started
- * so long ago that it is assumed to have failed.
+ * Returns the subscribed partitions that need their share state initialized. An initialization that has been in
+ * progress for `retryIntervalMs` is assumed to have failed, so its partitions are included again.
  */
 export function findUninitializedPartitions(
   topics: ShareStatePartitionMetadata,
@@ -109,7 +109,7 @@ export function markPartitionsInitializing(
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
 }
 
-/** Marks partitions as initialized at the share coordinator. */
+/** Moves the partitions in `done` from `initializing` to `initialized`. */
 export function markPartitionsInitialized(
   topics: ShareStatePartitionMetadata,
   done: PartitionIndexesByTopic,
@@ -129,7 +129,7 @@ export function markPartitionsInitialized(
   };
 }
 
-/** Drops partitions whose initialization failed, so that the next heartbeat retries it. */
+/** Removes the `failed` partitions from `initializing`, so that the next heartbeat initializes them again. */
 export function dropFailedInitializations(
   topics: ShareStatePartitionMetadata,
   failed: PartitionIndexesByTopic,
@@ -159,8 +159,8 @@ export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: Reado
 }
 
 /**
- * Marks the share state of all of the group's topics as being deleted. A topic that was already marked is included
- * again if it still exists.
+ * Marks all of the group's share state as being deleted, and returns the partitions to delete. These include existing
+ * topics whose earlier deletion did not finish.
  */
 export function markAllTopicsDeleting(
   topics: ShareStatePartitionMetadata,

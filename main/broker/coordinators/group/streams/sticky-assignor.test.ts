@@ -53,7 +53,7 @@ describe('active tasks', () => {
     }
   });
 
-  it('move to a member that has a standby of them, if there is one', () => {
+  it('move preferably to a member that had a standby of the task', () => {
     const of = (activeTasks: readonly number[], standbys: readonly number[]): TasksByRole => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),

@@ -76,12 +76,12 @@ function compareSubtopologies(a: Task, b: Task): number {
 }
 
 /**
- * Sorts tasks by partition first. The assignor uses this order to decide which tasks stay with their current member.
+ * Sorts tasks by partition, then by subtopology. A member over its quota keeps the tasks that come first in this order.
  */
 const byPartition = (a: Task, b: Task): number => a.partition - b.partition || compareSubtopologies(a, b);
 /**
- * Sorts tasks by subtopology first. The assignor distributes unassigned tasks in this order, so that each member gets a
- * share of every subtopology, including the stateful ones.
+ * Sorts tasks by subtopology, then by partition. Unassigned tasks are handed out in this order, which spreads every
+ * subtopology over all members.
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 

@@ -1,5 +1,5 @@
-// A member of a streams group (KIP-1071), which is one thread of an application, and its progress towards the target
-// assignment. Members are immutable; replaying a record creates a new object.
+// A member of a streams group (KIP-1071), with its progress towards the target assignment. Each stream thread of an
+// application is one member. Members are immutable; replaying a record creates a new object.
 
 import type {
   StreamsGroupCurrentMemberAssignmentValue,
@@ -133,8 +133,8 @@ function stateOf(code: number): StreamsMemberState {
 }
 
 /**
- * Converts stored active tasks to a map of assignment epochs. Records written before Kafka 4.3 have no per-task epochs,
- * so the member epoch is used for them.
+ * Converts stored active tasks to a map of assignment epochs. Records from older Kafka versions have no per-task
+ * epochs, so the member epoch is used instead.
  */
 function epochsOf(stored: StreamsGroupCurrentMemberAssignmentValue['activeTasks'], memberEpoch: number): TaskEpochs {
   return new Map(

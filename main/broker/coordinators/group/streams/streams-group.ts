@@ -1,10 +1,13 @@
 // The state of a streams group (KIP-1071), built from its records: members, topology and target assignment. Every
-// mutation returns an undo function, used if the record cannot be appended. The decisions are made in
+// mutation returns an undo function, used if the record cannot be appended. Heartbeats are handled in
 // streams-heartbeat.ts.
 //
-// The group state is derived: Empty without members, NotReady until the topology is validated, Assigning while the
-// group epoch is ahead of the assignment epoch, Reconciling while any member has not reached its target, and otherwise
-// Stable.
+// The first state that applies is the group's state:
+// - Empty: the group has no members.
+// - NotReady: the topology is not validated yet.
+// - Assigning: the group epoch is ahead of the assignment epoch.
+// - Reconciling: a member has not reached its target assignment.
+// - Stable: all members have reached it.
 
 import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -58,14 +61,14 @@ export class StreamsGroup {
   /** The topology resolved against this cluster's topics, or null if that has not been done yet. */
   configured: ConfiguredTopology | null = null;
   metadataRefreshAtMs = 0;
-  /** Incremented when the mapping from user endpoints to partitions changes. */
+  /**
+   * The version of the interactive query routing table. It is incremented when a member with a user endpoint joins or
+   * its tasks change.
+   */
   endpointEpoch = 0;
   /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
-  /**
-   * The group's state when the journal last checked it. A different current state means that the group has changed
-   * state since then.
-   */
+  /** The group state that the journal last saw. It is used to detect state transitions. */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();
@@ -133,7 +136,7 @@ export class StreamsGroup {
     });
   }
 
-  /** Returns the task ownership lookups used to reconcile the given member. */
+  /** Returns functions that check whether a task is already owned, for use in reconciling the given member. */
   taskHoldersForMember(memberId: string): TaskOwnershipLookup {
     const others = [...this.#members.values()].filter((member) => member.memberId !== memberId);
     const has = (tasks: TasksWithEpochs, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
@@ -141,9 +144,8 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // For this lookup, the member's process owns the member's assigned tasks, but not its tasks that are pending
-    // revocation. The member can therefore receive a revoked task in another role (active or standby) as soon as it
-    // reports the revocation.
+    // Ignore this member's own tasks that are pending revocation. Once the member reports the revocation, it can then
+    // get the same task in another role immediately, such as standby instead of active.
     const isAssignedToSelf = (kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
@@ -175,8 +177,8 @@ export class StreamsGroup {
   }
 
   /**
-   * Throws STALE_MEMBER_EPOCH unless the commit's epoch is valid. An epoch older than the member's is valid if the task
-   * of each committed partition was assigned to the member at or before that epoch.
+   * Throws STALE_MEMBER_EPOCH if the epoch of an offset commit is invalid. An older epoch is accepted if the member has
+   * owned the task of every committed partition since that epoch.
    */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -195,8 +197,8 @@ export class StreamsGroup {
   }
 
   /**
-   * Throws unless an OffsetFetch names a current member and its epoch. A request with neither member id nor epoch is
-   * always allowed, as sent by admin clients and older consumers.
+   * Checks the member id and epoch of an OffsetFetch, and throws if they are not current. Admin clients and older
+   * consumers send neither, and are always allowed.
    */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
@@ -262,8 +264,7 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
-    // topic change again and retries the write.
+    // The undo also resets the refresh deadline, so that the next heartbeat detects any rolled-back topic change again.
     return () =>
       void Object.assign(this, {
         ...epochs,

@@ -1,6 +1,8 @@
 // Handles StreamsGroupHeartbeat (KIP-1071). It stores the member's metadata and topology, bumps the group epoch if
-// needed, and moves the member towards its target assignment. Missing internal topics are returned to the caller, which
-// creates them, and are listed in the response status until they exist.
+// needed, and moves the member towards its target assignment.
+//
+// The handler returns any missing internal topics, and the caller creates them. Until they exist, the response status
+// lists them.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -174,13 +176,13 @@ export class StreamsHeartbeatHandler {
   }
 
   /**
-   * Returns the group's topology. The first member sets it; later members must send the same topology or one with an
-   * older epoch.
+   * Returns the group's topology, which the first member sets. A later member with an older topology epoch gets the
+   * status STALE_TOPOLOGY. Any other topology change is rejected.
    */
   #topologyAfter({ group, after, records, status }: StreamsMemberUpdate, requested: Topology | null): Topology {
     const { groupId, topology } = group;
     if (topology === null) {
-      // The request always has a topology here, because a group's first member must send one when it joins.
+      // This cannot happen: request validation requires a topology from every joining member.
       if (requested === null) throw new CoordinatorError(ErrorCode.UNKNOWN_SERVER_ERROR);
       records.push(streamsTopologyRecord(groupId, requested));
       return requested;
@@ -246,7 +248,8 @@ export class StreamsHeartbeatHandler {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(includesTasks ? responseTasks(member.assigned) : {}),
-      // A group that this request is creating has no endpoint epoch yet.
+      // Send 0 if this request creates the group. `group` is then a temporary object, and its endpoint epoch is
+      // discarded.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
         ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())
@@ -283,8 +286,8 @@ function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tas
 function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: TasksByRole | null): void {
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isGreater = memberEpoch > member.memberEpoch;
-  // The heartbeat response that announced the new epoch may have been lost. Accept the previous epoch, provided that
-  // every task the member reports is currently assigned to that member.
+  // The member may have missed the response with its new epoch. Accept the previous epoch if all the tasks that the
+  // member reports are still assigned to it.
   const mayBeLate = memberEpoch === member.previousMemberEpoch && reported !== null;
   if (!isGreater && mayBeLate && isTaskSubset(reported, member.assigned)) return;
   throw new CoordinatorError(

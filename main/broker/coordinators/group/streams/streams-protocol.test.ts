@@ -207,7 +207,7 @@ it('a restarted application sees partitions that were added while it was stopped
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it('added partitions are detected again at the next heartbeat if the first write for them failed', async () => {
+it('a heartbeat assigns tasks for newly added partitions even if the previous attempt could not be written', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();

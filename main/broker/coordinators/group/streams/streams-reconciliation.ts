@@ -1,8 +1,8 @@
-// Moves one streams group member towards its target assignment (KIP-1071). The member first revokes tasks, and then
-// receives new ones as their previous owners release them. A task is never active on two members, and a process never
-// has the same task twice in any role.
+// Moves one streams group member towards its target assignment (KIP-1071). A task is never active on two members, and a
+// process never holds the same task twice, even in different roles.
 //
-// stable → unrevoked (must revoke) → stable, or unreleased (waiting for other members) → stable.
+// The member first revokes the tasks that it must give up (state `unrevoked`). It then receives its new tasks as their
+// previous owners release them (`unreleased`), and is `stable` once it has them all.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
@@ -36,7 +36,7 @@ export type StreamsReconcileInput = {
   readonly reported: TasksByRole | null;
 };
 
-/** Returns the member's next state, or the same object if nothing changes. */
+/** Returns the member after one reconciliation step. The result may be a new object even if no field has changed. */
 export function reconcileTasks(input: StreamsReconcileInput): StreamsGroupMember {
   const { member, targetEpoch, reported } = input;
   switch (member.state) {

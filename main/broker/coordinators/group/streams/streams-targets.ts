@@ -1,5 +1,6 @@
-// Decides when a streams group (KIP-1071) computes a new target assignment, and builds its records. A previously empty
-// group first waits for the initial rebalance delay, so that instances that start together are assigned in one step.
+// Decides when a streams group (KIP-1071) computes a new target assignment, and builds its records. An empty group
+// waits for the initial rebalance delay after its first member joins, so that one assignment covers all instances that
+// start together.
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { GroupContext } from '../group-context.ts';
@@ -54,8 +55,7 @@ export class StreamsTargetAssignments {
   #delayedTarget(groupId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.get(groupId);
     if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpResult;
-    // Even after the initial rebalance delay, compute an assignment only if the group epoch is ahead and the assignment
-    // interval has passed.
+    // Skip the computation if the target assignment is up to date or the assignment interval has not passed.
     if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpResult;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
@@ -63,8 +63,8 @@ export class StreamsTargetAssignments {
   }
 
   /**
-   * Returns the member's target assignment, after computing a new one if the group epoch is ahead of the assignment
-   * epoch.
+   * Returns the member's target assignment, after computing a new one for the group if it is due. If the initial delay
+   * or the assignment interval postpones that, it adds ASSIGNMENT_DELAYED to the response status.
    */
   ofMember(
     { group, after, records, status }: StreamsMemberUpdate,

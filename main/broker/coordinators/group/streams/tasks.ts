@@ -43,7 +43,7 @@ export function areTasksWithEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs):
   return sameEpochs(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 
-/** Whether the reported tasks include any of `held`, in the same role. */
+/** Whether any task appears in both `reported` and `held` with the same role (active, standby or warm-up). */
 export function hasAnyTaskInCommon(reported: TasksByRole, held: TasksWithEpochs): boolean {
   return (
     overlaps(reported.active, held.active) ||
@@ -52,7 +52,7 @@ export function hasAnyTaskInCommon(reported: TasksByRole, held: TasksWithEpochs)
   );
 }
 
-/** Whether all reported tasks are in `held`, in the same role. */
+/** Whether every task in `reported` is also in `held` with the same role (active, standby or warm-up). */
 export function isTaskSubset(reported: TasksByRole, held: TasksWithEpochs): boolean {
   return (
     isSubset(reported.active, held.active) &&

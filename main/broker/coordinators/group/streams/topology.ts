@@ -156,8 +156,8 @@ function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage
 }
 
 /**
- * Computes the partition counts of repartition topics. A topic without an explicit count gets as many partitions as the
- * largest source topic of the subtopology that writes to it.
+ * Computes the partition counts of repartition topics. Unless a count is set explicitly, it is the largest partition
+ * count among the inputs of the writing subtopology.
  */
 function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): Counts {
   const counts: Counts = new Map();
