@@ -4,7 +4,7 @@
 </script>
 
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onDestroy, type Snippet } from 'svelte';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { getPage } from '../../state/context.ts';
@@ -33,18 +33,22 @@
   const { feed, begin, offset, timeMs, lastCount, linked, committed, control, children }: Props = $props();
   const { cluster, router, preferences } = getPage();
 
-  let where = $state('');
+  const applied = $derived(router.query('where'));
+  /** The text in the input. It is reset when the applied expression changes, but not when another parameter does. */
+  let where = $derived(applied);
   let whereProblem = $state<string | null>(null);
-  $effect(() => {
-    where = router.query('where');
-  });
+  let isDestroyed = false;
+  onDestroy(() => (isDestroyed = true));
 
   async function useExpression(): Promise<void> {
-    const { problem } = await cluster.bridge.request('messages.checkExpression', { expression: where });
+    const expression = where;
+    const { problem } = await cluster.bridge.request('messages.checkExpression', { expression });
+    // Ignore the response if the user has edited the expression or left the screen in the meantime.
+    if (isDestroyed || where !== expression) return;
     whereProblem = problem;
     if (problem !== null) return;
-    router.setQuery({ where: where.trim() });
-    if (where.trim() !== '') preferences.rememberFilter(where.trim());
+    router.setQuery({ where: expression.trim() });
+    if (expression.trim() !== '') preferences.rememberFilter(expression.trim());
   }
 
   /** Removes both filters, including an expression that was typed but not applied. */
@@ -115,7 +119,7 @@
       data-tip="Enter applies it: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Names: key, value, headers, offset, partition, timestamp, size&#10;Words: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
       bind:value={where}
       onblur={() => {
-        if (where !== router.query('where')) void useExpression();
+        if (where !== applied) void useExpression();
       }}
     />
     <datalist id="message-filters">

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
+import { holdRequests } from '../../support/hold-requests.ts';
 import { recordedPassword } from '../../support/connect/recorded-worker.ts';
 import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
@@ -218,13 +219,16 @@ for (const [kind, prefix] of [
     });
 
     test('a filtered search covers both schema versions', async ({ page, journey }) => {
+      const releaseValidation = await holdRequests(page, 'messages.checkExpression');
       // Start past the last record, so that no record is decoded before the search and the search must look up both
       // schema versions itself.
       await open(page, journey, 'messages/customers?from=offset&offset=1000');
       const wanted = customerRecords.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
       await page.getByLabel('Filter expression').fill('value.country == "NO" or value.name == "customer-7"');
       await page.keyboard.press('Enter');
+      // Changing the start position while the expression is being validated must not discard the expression.
       await page.getByRole('button', { name: 'Newest', exact: true }).click();
+      releaseValidation();
       await expect(page.getByText(`${wanted.length} of ${customerRecords.length} scanned match`)).toBeVisible();
       for (const customer of wanted) {
         await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
