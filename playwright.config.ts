@@ -6,8 +6,8 @@ import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
 import { buildChromiumArguments, findChromiumPath } from './tests/support/chromium.ts';
 
-// Compile the app modules that specs import with the same hooks as Vitest, whose cache is usually warm. Playwright's
-// own compiler needs half a minute of CPU time for them.
+// Compile the app's modules with the same hooks as Vitest, to reuse their cached output. Playwright's own compiler
+// would need half a minute of CPU time.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
 register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
 
@@ -24,7 +24,8 @@ const fixtureSpecs = [
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/e2e',
-  // Clusters are real processes. On a machine with few cores, parallel tests would distort each other's timing.
+  // Use one worker by default. The tests start real clusters, which distort each other's timing on a machine with few
+  // cores.
   workers: 1,
   timeout: 180_000,
   expect: { timeout: 30_000 },
@@ -49,7 +50,7 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     viewport: { width: 1280, height: 800 },
-    // Without a GPU every animation frame is drawn by the processor. A test of an animation turns motion back on.
+    // Disable animations, which are expensive without a GPU. A test of an animation enables them again.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: { args: buildChromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
     // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.

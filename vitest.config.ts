@@ -3,8 +3,10 @@ import { defineConfig } from 'vitest/config';
 import { LongestFirstSequencer } from './build/testing/longest-first.ts';
 
 /**
- * Node loads the engine's modules directly, which takes a third of the time that Vite needs. A worker reuses the loaded
- * modules for all its test files. A larger young generation saves garbage collections.
+ * Options that speed up the tests:
+ * - Node loads the modules directly, in a third of the time that Vite needs.
+ * - A worker reuses the loaded modules for all its test files.
+ * - A larger V8 young generation reduces garbage collection.
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -14,7 +16,8 @@ const onNode = {
 
 export default defineConfig({
   test: {
-    // Code that resumes on a stopped simulated node throws NodeStopped by design (main/runtime/simulated/node-life.ts).
+    // Ignore NodeStopped, which the simulation throws on purpose when code resumes on a stopped node (see
+    // main/runtime/simulated/node-life.ts).
     onUnhandledError: (error) => error.name !== 'NodeStopped',
     ...(process.env['HIGHWATER_QUICK_TESTS'] === undefined ? {} : { testNamePattern: /^(?!.*@extended)/ }),
     sequence: { sequencer: LongestFirstSequencer },

@@ -1,5 +1,6 @@
-// Downloads the Electron binary, which npm does not install, using the installer in Electron's package. A download that
-// cannot start or fails its checksum is remembered for a day, so that later starts do not wait for it again.
+// Downloads the Electron binary with the installer in Electron's package, because `npm install` does not download it.
+// If the download cannot start or fails its checksum, it is not retried for a day, so that later starts are not
+// delayed.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -69,8 +70,8 @@ function withProxy(env) {
 }
 
 /**
- * Runs Electron's installer. An interrupted download is not remembered as a failure, so the next `npm start` retries
- * it.
+ * Runs Electron's installer. The result's `reason` is null on success. `isFinal` is true for a failure that the next
+ * `npm start` should not retry; an interrupted download is retried.
  */
 function install(script, onProgress) {
   return new Promise((resolve) => {

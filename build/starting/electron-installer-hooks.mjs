@@ -1,11 +1,11 @@
-// Preloaded into Electron's installer. It reports download progress to `npm start` and gives up on an unresponsive
-// server. On its own, the installer waits for minutes and prints nothing for the first 30 seconds.
+// Hooks that are preloaded into Electron's installer. They report download progress to `npm start` and abort if the
+// server stops responding. Without them, the installer waits for minutes and prints nothing for the first 30 seconds.
 const idleTimeoutMs = Number(process.env.HIGHWATER_DOWNLOAD_PATIENCE_MS ?? 8000);
 const reportEveryMs = 200;
 const send = (message) => process.connected && process.send(message, () => undefined);
 
 process.on('disconnect', () => process.exit(1));
-// Unreference the IPC channel. Otherwise the listener above would keep the installer's process alive.
+// Unreference the IPC channel, or the `disconnect` listener would keep the installer's process alive.
 process.channel?.unref();
 
 const plainFetch = globalThis.fetch;

@@ -35,9 +35,10 @@ export function areDependenciesInstalled(root) {
 }
 
 /**
- * Exits the process if Node.js is too old or if npm fails. `isQuiet` is for use inside an npm lifecycle script: it
- * sends npm's output to stderr, and installs the build tools regardless of the options of the outer npm command, such
- * as `--omit=dev`.
+ * Installs missing or outdated dependencies. Exits the process if Node.js is too old or npm fails.
+ *
+ * Set `isQuiet` inside an npm lifecycle script. npm's output then goes to stderr, and dev dependencies are installed
+ * even if the outer npm command has `--omit=dev`.
  */
 export function installDependenciesIfNeeded(root, { isQuiet = false } = {}) {
   const problem = checkNodeVersion();

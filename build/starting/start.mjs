@@ -8,7 +8,10 @@ import { downloadElectron } from './electron-download.mjs';
 import { installDependenciesIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
-/** Chromium exits within this time if its sandbox, its libraries or a display are unavailable. */
+/**
+ * If Electron crashes within this time, it is assumed to be unusable here, for example because its sandbox or a library
+ * is missing. The browser is then opened instead.
+ */
 const startupFailureWindowMs = 10_000;
 /** `--no-sandbox` is a Chromium switch, so it must not be passed to `highwater app`. */
 const noSandboxFlag = '--no-sandbox';

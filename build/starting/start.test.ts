@@ -72,7 +72,7 @@ function prepareCheckout(text: string): void {
 
 const sha256 = (bytes: Buffer) => createHash('sha256').update(bytes).digest('hex');
 
-/** Returns the output of `npm start -- --no-sandbox ARGS`. Electron needs that switch to run as root. */
+/** Runs `npm start -- --no-sandbox ARGS` and returns its output. Electron needs `--no-sandbox` to run as root. */
 async function start(args: readonly string[] = [], environment: NodeJS.ProcessEnv = {}): Promise<string> {
   const { port } = (server.address() ?? { port: 0 }) as AddressInfo;
   const child = spawn(process.execPath, [join(root, 'build/starting/start.mjs'), '--no-sandbox', ...args], {

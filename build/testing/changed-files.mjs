@@ -35,9 +35,9 @@ export function listChangedFiles(root, since = branchPoint(root)) {
 
 /**
  * Selects the tests to run for the changed files:
- * - test files that have changed themselves
- * - unit tests that import a changed file directly
- * - the unit tests in the folder of a changed source file that no unit test imports
+ * - A changed test file selects itself.
+ * - A changed source file selects the unit tests that import it directly.
+ * - If no unit test imports it, it selects the unit tests in its folder.
  *
  * The tests under tests/ are slow, so they are selected only by the first rule.
  */

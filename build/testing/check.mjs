@@ -1,5 +1,5 @@
-// `npm run check [-- --since REV]`: the quick check before a commit. It checks types everywhere, and formatting, lint
-// and tests for the files that have changed since REV. By default, those are the changes that have not been pushed.
+// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but limits the
+// formatting check, lint and tests to the files changed since REV. Without --since, it covers all unpushed changes.
 import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
@@ -8,8 +8,8 @@ import { sharedStages } from './shared-stages.mjs';
 import { runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 /**
- * The maximum length of the list of changed paths, because Windows limits a command line to 8,191 characters. If the
- * list is longer, the tools check the whole tree instead.
+ * If the list of changed paths is longer than this, Prettier and oxlint check the whole tree instead. Windows limits a
+ * command line to 8,191 characters.
  */
 const pathListLengthMax = 7000;
 

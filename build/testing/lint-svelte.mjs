@@ -1,5 +1,5 @@
-// `node build/testing/lint-svelte.mjs`: applies the TypeScript rules of .oxlintrc.json to Svelte files. It uses
-// Svelte's parser, because oxlint does not read markup.
+// `node build/testing/lint-svelte.mjs`: checks Svelte files for `any`, non-null assertions, loose comparisons and
+// spread object literals. It uses Svelte's parser, because oxlint does not read markup.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';

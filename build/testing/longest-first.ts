@@ -1,5 +1,5 @@
-// Makes Vitest run the longest test files first. A long file that starts last keeps one core busy while the others are
-// idle. Vitest knows durations only from an earlier run in the same checkout, and otherwise sorts by file size.
+// Makes Vitest run the longest test files first, because a long file that starts last leaves the other cores idle. The
+// order is hard-coded, since Vitest has no recorded durations in a fresh checkout.
 
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 

@@ -6,7 +6,7 @@ export const sharedStages = {
   build: () => runCheckCommand('build', process.execPath, ['build/building/build.mjs']),
   format: (paths = ['.']) =>
     runCheckCommand('formatting (prettier)', process.execPath, [
-      // A larger young generation saves a quarter of Prettier's time.
+      // A larger V8 young generation makes Prettier a quarter faster.
       '--max-semi-space-size=64',
       'node_modules/prettier/bin/prettier.cjs',
       '--check',

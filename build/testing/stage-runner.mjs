@@ -8,15 +8,15 @@ import { root } from '../root.mjs';
 import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcomes.mjs';
 
 /**
- * The maximum number of failures listed in the summary. CI keeps only the end of the output, and twelve failures with
- * their causes fit there.
+ * The maximum number of failures listed in the summary. CI keeps only the end of the output, so the summary must be
+ * short.
  */
 const listedFailuresMax = 12;
 const results = join(root, 'test-results');
 let passed = 0;
 const failures = [];
 
-/** The temporary directory of every stage. It holds clusters and browser profiles, and is removed on exit. */
+/** The TMPDIR that all stages share. It holds clusters and browser profiles, and is removed on exit. */
 const temporary = mkdtempSync(join(canUseSharedMemory() ? '/dev/shm' : tmpdir(), 'hw-'));
 process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
@@ -100,8 +100,8 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages, prints the summary and exits. The entries of `steps` run one after another. Each entry holds several
- * lists of stage names: the lists run in parallel, and the stages within a list run in order.
+ * Runs the stages, prints the summary and exits. The steps run one after another. Within a step, the lists of stage
+ * names run in parallel. For example, the step `[['a', 'b'], ['c']]` runs a and then b, in parallel with c.
  * @param {Record<string, () => Promise<unknown>>} stages
  * @param {string[][][]} steps
  */

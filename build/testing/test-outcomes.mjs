@@ -16,8 +16,8 @@ function causeOf(message) {
 }
 
 /**
- * Summarizes a Vitest JSON report. A skipped test counts as failed, and so does a file that failed outside its tests.
- * The exception is a test tagged `@extended`, which `npm test` leaves out and Vitest then reports as skipped.
+ * Summarizes a Vitest JSON report. A skipped test counts as failed, unless it is tagged `@extended`, because `npm test`
+ * skips those on purpose. A file that fails outside its tests, for example on import, also counts as a failure.
  */
 export function summarizeVitestReport(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {

@@ -9,8 +9,8 @@ const isExtended = process.argv.includes('--extended');
 if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
 const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
- * The two Playwright projects of the `pages` stage, which can also be run separately. `page` uses the fixture cluster
- * and `browser` uses real clusters.
+ * The two parts of the `pages` stage, which can also be run separately. `page` runs the browser tests that use fixture
+ * data. `browser` runs those that use real clusters, including the Electron tests.
  */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>
@@ -49,7 +49,7 @@ const stages = {
     runVitest('simulated clusters', 'simulation', ['--project', 'unit', 'tests/simulation/', allCores], {
       isBackground: true,
     }),
-  // Run both projects in one Playwright process, because loading the specs' imports takes as long as several tests.
+  // Run all Playwright projects in one process, because loading the specs' imports takes as long as several tests.
   pages: () => {
     const isWhole = requested.includes('pages');
     const projects = Object.entries(pageProjects).flatMap(([name, args]) => (isWhole || isRequested(name) ? args : []));

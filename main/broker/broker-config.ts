@@ -77,9 +77,9 @@ export function readRaftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    // Kafka waits one to two election timeouts even before a node's first election. Highwater waits only a quarter of
-    // the election timeout, so that a new cluster starts sooner. That is still long enough to keep the nodes from
-    // becoming candidates simultaneously.
+    // A new node starts its first election after a random delay of up to a quarter of the election timeout. Kafka waits
+    // one to two full timeouts. The shorter delay lets a new cluster start sooner, and still makes simultaneous
+    // candidates unlikely.
     firstElectionTimeoutMs: Math.ceil(number('controller.quorum.election.timeout.ms') / 4),
     fetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
     electionBackoffMaxMs: number('controller.quorum.election.backoff.max.ms'),
@@ -194,8 +194,8 @@ function checkGroups(settings: BrokerSettings): void {
 }
 
 /**
- * Rejects policy and quota callback classes, which cannot be loaded here. Ignoring them would allow operations that the
- * operator meant to forbid. Throws InvalidSettingsError with Kafka's message for a missing class.
+ * Throws InvalidSettingsError if a policy or quota callback class is configured, because Java classes cannot be loaded.
+ * Ignoring the setting would allow operations that the operator meant to forbid.
  */
 function checkPolicies(settings: BrokerSettings): void {
   for (const name of [

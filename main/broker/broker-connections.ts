@@ -1,5 +1,5 @@
-// This broker's connections to other brokers. A request waits behind earlier requests on its connection, so each
-// purpose has its own connections and a long poll blocks nothing else.
+// This broker's connections to other brokers. Each purpose, such as fetching or writing markers, has its own
+// connections. A connection handles requests in order, so a long poll on a shared one would block all other requests.
 
 import type { BrokerId } from '../core/ids.ts';
 import { NodeConnections, type NodeConnectionsOptions } from '../wire/net/node-connections.ts';

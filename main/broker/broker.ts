@@ -132,8 +132,8 @@ class BrokerNode implements RunningBroker {
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // Log recovery adds journal events before the TelemetryReporter exists. The journal therefore finds the reporter
-    // through this holder object, whose field is set later.
+    // The journal notifies the TelemetryReporter of new events, but log recovery adds events before the reporter
+    // exists. This holder stays empty until the reporter has been created.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
@@ -209,9 +209,9 @@ class BrokerNode implements RunningBroker {
     });
     this.#telemetry = this.#createTelemetry();
     reporting.telemetry = this.#telemetry;
-    // Send a telemetry report soon after any replica changes. Appends add no journal event, so an idle broker would
-    // otherwise report its first new offsets up to two seconds late. Skip this if the telemetry interval is 0, as in
-    // the simulation, where it would send a report for every append.
+    // Report soon after any replica changes. Otherwise the first append to an idle broker would be reported up to two
+    // seconds late. The simulation sets the interval to 0 and skips this, because it would send a report for every
+    // append.
     if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
   }
 
@@ -230,7 +230,7 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.caughtUp();
     if (this.#isStopping) return;
     // Open the TLS and SASL listeners only after catching up with the metadata log. The log holds the users'
-    // credentials, so a client that connected earlier would fail authentication.
+    // credentials, so valid logins would fail before then.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
     if (readGroupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
@@ -253,8 +253,8 @@ class BrokerNode implements RunningBroker {
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
-      // A controlled shutdown needs an active controller to move partition leadership away. Wait only about as long as
-      // a controller election can take, in case none is available.
+      // Moving partition leadership away needs an active controller. If there is none, give up after about the time
+      // that a controller election takes.
       const { fetchTimeoutMs, electionTimeoutMs } = readRaftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();
@@ -458,7 +458,7 @@ class BrokerNode implements RunningBroker {
     });
   }
 
-  /** Reports a fatal error to the supervisor and terminates the node. */
+  /** Reports a fatal error to the supervisor and terminates the node. Does nothing during a shutdown. */
   #fail(message: string, error: unknown): void {
     if (this.#isStopping) return;
     this.#channel.send({

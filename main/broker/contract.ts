@@ -1,6 +1,6 @@
-// The messages between a broker process and its supervisor: commands to the broker and reports from it. Apart from the
-// Kafka protocol, nothing else crosses the process boundary. All types are plain, JSON-safe data. This is the only file
-// of the broker that the supervisor and the built-in clients may import.
+// The IPC messages between a broker process and its supervisor, the parent process that manages the cluster: commands
+// to the broker and reports from it. All messages are plain, JSON-safe data. This is the only file of the broker that
+// the supervisor and the built-in clients may import.
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { BrokerFaults, PeerBrokerPorts } from '../runtime/faulty/broker-faults.ts';
@@ -25,8 +25,8 @@ export type BrokerProcessConfig = {
   /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */
   readonly metricsPort?: number;
   /**
-   * Ports that only the current OS account may reach, and the directory of their sockets. If absent, all ports are open
-   * to every local account.
+   * The ports that are served on Unix domain sockets, so that only the current OS account can reach them, and the
+   * directory of those sockets. If absent, all ports are open to every local account.
    */
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
   /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
@@ -116,8 +116,8 @@ export type TopicReport = {
     /** The reassignment in progress (KIP-455), if any. `replicas` includes both the added and the removed replicas. */
     readonly move?: { readonly adding: readonly number[]; readonly removing: readonly number[] };
     /**
-     * Brokers whose replica is offline, including those where only its log directory has failed. Absent if there are
-     * none.
+     * The brokers whose replica is offline, because either the broker or the replica's log directory is down. Absent if
+     * there are none.
      */
     readonly offlineReplicas?: readonly number[];
   }[];
@@ -143,7 +143,10 @@ export type GroupReport = {
   }[];
 };
 
-/** A broker's counters, cumulative since its process started. The supervisor computes rates from them. */
+/**
+ * A broker's counters and gauges. Byte, message and request counts and `cpuMs` are cumulative since the process
+ * started, and the supervisor computes rates from them.
+ */
 export type BrokerCounters = {
   readonly bytesIn: number;
   readonly bytesOut: number;
@@ -177,8 +180,8 @@ export type ConnectionReport = {
   readonly isOpen: boolean;
   readonly requests: number;
   /**
-   * The number of this connection's requests that got no RequestReport because the per-interval reporting limit was
-   * reached.
+   * The number of this connection's requests that were left out of the reports, because too many requests arrived in
+   * one reporting interval.
    */
   readonly unreported: number;
   /** The number of responses that contain at least one error code. */
@@ -237,8 +240,10 @@ export type RequestReport = {
   readonly queuedMs: number;
   readonly bytes: number;
   /**
-   * The captured request bytes. Null in three cases: an earlier in-progress report covered this request, the request
-   * may contain secrets, or the capture size limit of the reporting interval was reached.
+   * The captured bytes of the request. Null if:
+   * - they were already sent, when the request was reported as in progress
+   * - the request may contain secrets
+   * - too many bytes have been captured in this reporting interval
    */
   readonly request: CapturedBytes | null;
   readonly outcome: RequestOutcome | null;
@@ -274,10 +279,7 @@ export type BrokerReport =
       /** The captured bytes of the held message, or null if the message may contain secrets. */
       readonly frame: CapturedBytes | null;
     }
-  /**
-   * Sent when the connection that carried a held message is closed, by either the message's sender or its intended
-   * receiver.
-   */
+  /** Sent when either peer closes the connection on which a `hold` fault is holding a message. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
   /** The total number of requests that an `error` fault has failed. */
   | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
@@ -306,7 +308,10 @@ export type BrokerReport =
        */
       readonly groups: readonly GroupReport[];
       readonly removedGroups: readonly string[];
-      /** Changed topics and brokers in the committed metadata image. Sent only by the active controller. */
+      /**
+       * The topics that changed in the committed metadata. Only the active controller reports topics and
+       * `controllerBrokers`.
+       */
       readonly topics: readonly TopicReport[];
       readonly removedTopics: readonly string[];
       readonly controllerBrokers:

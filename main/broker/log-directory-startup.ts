@@ -119,8 +119,9 @@ function rootCause(error: unknown): unknown {
 }
 
 /**
- * Reads the records that the first controller writes to a new cluster: the feature levels, and any users from
- * `kafka-storage format --add-scram`. Throws LogDirectoryError if the checkpoint is corrupt.
+ * Reads the bootstrap checkpoint, whose records initialize a new cluster's metadata: the feature levels, and any users
+ * from `kafka-storage format --add-scram`. Returns the default records if there is no checkpoint. Throws
+ * LogDirectoryError if it is corrupt.
  */
 export function readBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
   const path = `${directory}/${bootstrapCheckpointName}`;

@@ -1,6 +1,5 @@
-// The broker's periodic work: checkpoints and log directory maintenance, at the intervals given by Kafka's settings.
-// Maintenance can request an earlier run, because deletion, time-based flushing and compaction have their own
-// deadlines.
+// Schedules the broker's periodic work. Checkpoints and producer expiration run at the intervals in Kafka's settings.
+// Log maintenance (retention, time-based flushing and compaction) runs whenever its next task is due.
 
 import type { LogDirectories } from './log/log-directories.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';

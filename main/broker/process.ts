@@ -25,7 +25,7 @@ if (configFile === undefined || process.send === undefined) {
   process.exit(2);
 }
 
-/** Only the first failure is reported, because the supervisor shows only one. */
+/** Prevents an uncaught error from being reported after another failure, because the supervisor shows only one. */
 let hasReportedFailure = false;
 
 const channel: ControlChannel = {

@@ -113,10 +113,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // If the controller loses leadership while a request is pending, keep waiting for its response for three request
-      // timeouts. The former controller learns whether the request was applied only once it follows the new leader,
-      // which can be slow on a busy machine. Without the wait, the client would get an error that leaves the outcome
-      // unknown.
+      // If the controller loses leadership while a request is pending, keep waiting for its response. It learns whether
+      // the request was committed only once it follows the new leader, which can be slow on a busy machine. Giving up
+      // sooner would leave the client with an unknown outcome.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
@@ -127,8 +126,8 @@ export class QuorumMember {
   }
 
   /**
-   * Starts reading the metadata log. Call this method once the controller listener is open. Raft notifies its
-   * RaftListeners in registration order, so the metadata loader must be registered first.
+   * Starts reading the metadata log. Call it once the controller's network listener is open. The metadata loader must
+   * be registered first, because Raft delivers each batch to its subscribers in registration order.
    */
   start(): void {
     const { loader, log } = this.#options;

@@ -268,7 +268,7 @@ export class BrokerServices {
     });
   }
 
-  /** Returns the monotonic time until which a throttled connection is not read, or 0 if it is not muted. */
+  /** Returns the monotonic time until which a quota has muted the connection, or 0 if it is not muted. */
   mutedUntilMs(connectionId: string): number {
     return this.#quotas.mutedUntilMs(connectionId);
   }
@@ -287,7 +287,10 @@ export class BrokerServices {
     this.#clientMetrics.connectionClosed(connectionId);
   }
 
-  /** Wraps the controller's routes so that logger level changes are applied on this node. */
+  /**
+   * Wraps the controller's routes so that this node itself applies IncrementalAlterConfigs requests that change its log
+   * levels.
+   */
   withLoggerLevels(routes: readonly Route[]): Route[] {
     return routes.map((each) => wrapRoutesForLoggerLevels(each, this.#handlers));
   }

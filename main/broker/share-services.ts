@@ -76,7 +76,10 @@ export class ShareServices {
     });
   }
 
-  /** Call after the replica manager has applied the delta. */
+  /**
+   * Applies a metadata update to the share coordinator. Call it after the replica manager has applied the delta's
+   * changes to internal topics.
+   */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.changedConfigs.size > 0) this.#config = readShareGroupConfig(this.#settings, image);
     this.coordinator.onMetadataUpdate(delta);

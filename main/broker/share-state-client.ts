@@ -107,8 +107,8 @@ export class ShareStateClient implements ShareStateStore {
   }
 
   /**
-   * Sends one request per partition, because each may have a different coordinator. `absent` provides default values
-   * for the result of a partition that fails.
+   * Sends one request per partition, because each may have a different coordinator. If a partition gets no result from
+   * its coordinator, `absent` supplies the fields of its error result.
    */
   async #send<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
@@ -131,7 +131,7 @@ export class ShareStateClient implements ShareStateStore {
     return { results: await Promise.all(results) } as ResponseShape<R>;
   }
 
-  /** Retries while the coordinator is being elected or is loading. Any other result is final. */
+  /** Retries with backoff while the coordinator is unavailable, has moved or is loading, for at most `retryForMs`. */
   async #retry<R extends Row>(attempt: () => Promise<R | number>): Promise<R | number> {
     const { clock } = this.#options;
     const deadlineMs = clock.monotonicMs() + retryForMs;

@@ -30,7 +30,7 @@ export type TransactionalProducer = {
   readonly producerEpoch: number;
 };
 
-/** A partition that a transactional batch is to be appended to. */
+/** A partition to which a transactional batch will be appended. */
 export type TransactionalTarget = { readonly partition: Partition; readonly baseSequence: number };
 
 export type PartitionVerificationResult =
@@ -76,10 +76,11 @@ export class TransactionVerification {
   }
 
   /**
-   * Verifies a producer's transaction for each target partition, and returns the results in the order of the targets.
-   * Returns a promise only if the coordinator must be queried, which is unnecessary if the transaction is already open
-   * in every log. If `waits` is true, the query is retried briefly while the producer's previous transaction is
-   * completing.
+   * Verifies a producer's transaction for each target partition, and returns the results in the same order. The result
+   * is a promise only if the coordinator must be queried.
+   *
+   * If `waits` is true and the mode is `add`, the query is retried briefly while the producer's previous transaction is
+   * still completing.
    */
   verify(
     producer: TransactionalProducer,
@@ -110,8 +111,8 @@ export class TransactionVerification {
       }
       const before = found;
       found = targets.map((target) => start(producer, operation, target));
-      // If the previous transaction's marker was appended while the coordinator was being queried, the partition has a
-      // new verification guard and must be verified again.
+      // A partition must be verified again if its verification guard changed while the coordinator was being queried.
+      // This happens when the previous transaction's marker is appended in the meantime.
       const isFresh = ({ guard }: PartitionVerificationResult, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);
@@ -191,8 +192,8 @@ export function toProduceVerificationError(
     case ErrorCode.INVALID_TXN_STATE:
       return { errorCode, errorMessage: 'Partition was not added to the transaction' };
     case ErrorCode.CONCURRENT_TRANSACTIONS:
-      // Clients that use transaction version 2 retry CONCURRENT_TRANSACTIONS, which is expected just after the previous
-      // transaction ends.
+      // Pass CONCURRENT_TRANSACTIONS on to clients that use transaction version 2, because they retry it. The error is
+      // normal just after the previous transaction ends.
       if (operation === 'add') return { errorCode, errorMessage: null };
       break;
     case ErrorCode.NETWORK_EXCEPTION:
@@ -203,7 +204,8 @@ export function toProduceVerificationError(
     default:
       return { errorCode, errorMessage: null };
   }
-  // NOT_ENOUGH_REPLICAS makes every client retry the batch without refreshing its metadata first.
+  // Report these transient errors as NOT_ENOUGH_REPLICAS, which makes every client retry the batch without refreshing
+  // its metadata.
   return {
     errorCode: ErrorCode.NOT_ENOUGH_REPLICAS,
     errorMessage:
@@ -274,7 +276,7 @@ function codesOf(topics: TopicResults, operation: TransactionVerificationMode): 
 }
 
 function knownCode(code: number, operation: TransactionVerificationMode): number {
-  // Producers expect INVALID_PRODUCER_EPOCH in a Produce response.
+  // Translate PRODUCER_FENCED, because producers expect INVALID_PRODUCER_EPOCH in a Produce response.
   if (code === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
   if (code === ErrorCode.TRANSACTION_ABORTABLE && operation === 'verify') return ErrorCode.INVALID_TXN_STATE;
   return code;

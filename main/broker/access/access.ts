@@ -103,8 +103,6 @@ export class AccessControl {
     );
   }
 
-  // ── cluster metadata and settings that the authorization guards look up ──
-
   /** Returns the name of the topic with this id, or null if there is no such topic. */
   topicName(topicId: string): string | null {
     return this.#options.image().topics.byId.get(topicId)?.name ?? null;

@@ -37,7 +37,7 @@ export const AclOperation = {
 } as const;
 export type AclOperation = (typeof AclOperation)[keyof typeof AclOperation];
 
-/** The operations that each resource type supports. */
+/** The operations that can appear in a response's "authorized operations" field, for topics, groups and the cluster. */
 export const operationsByResourceType: Readonly<Partial<Record<ResourceType, readonly AclOperation[]>>> = {
   [ResourceType.TOPIC]: [
     AclOperation.READ,
@@ -86,7 +86,7 @@ export const clusterResourceName = 'kafka-cluster';
  */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>;
 
-/** Selects ACLs, as in DescribeAcls and DeleteAcls. A field that is null matches any value. */
+/** Selects ACLs, as in DescribeAcls and DeleteAcls. A field that is null or ANY matches any value. */
 export type AclFilter = {
   readonly resourceType: number;
   readonly resourceName: string | null;

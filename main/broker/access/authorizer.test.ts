@@ -98,10 +98,13 @@ describe('Authorizer with allow.everyone.if.no.acl.found', () => {
     [['ALLOW User:bob READ on TOPIC *'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC bar'], 'foo', true],
     [['ALLOW User:bob READ on GROUP foo'], 'foo', true],
-  ] as const)('given the ACLs %j, a user without an ACL may access topic %s: %s', (entries, topic, response) => {
-    expect(isAllowed(entries, ['User:alice', 'READ', topic], true)).toBe(response);
-    expect(isAllowed(entries, ['User:alice', 'READ', topic], false)).toBe(false);
-  });
+  ] as const)(
+    'given the ACLs %j, a user whom no ACL names is allowed to read topic %s: %s',
+    (entries, topic, response) => {
+      expect(isAllowed(entries, ['User:alice', 'READ', topic], true)).toBe(response);
+      expect(isAllowed(entries, ['User:alice', 'READ', topic], false)).toBe(false);
+    },
+  );
 });
 
 describe('Authorizer.allowsWithAny (KIP-679)', () => {

@@ -66,10 +66,11 @@ export class Authorizer {
   }
 
   /**
-   * Whether the requester may perform the operation on at least one resource of the given type (KIP-679). Like Kafka,
-   * this method first authorizes a dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`.
-   * If that is denied, it searches for an ALLOW ACL that no DENY ACL overrides. The search ignores implied operations,
-   * such as READ implying DESCRIBE.
+   * Whether the requester may perform the operation on at least one resource of the given type (KIP-679).
+   *
+   * Like Kafka, it first tries a dummy resource name, which succeeds for super users and under
+   * `allow.everyone.if.no.acl.found`. Otherwise it searches for an ALLOW ACL that no DENY ACL overrides. That search
+   * ignores implied operations, such as READ implying DESCRIBE.
    */
   allowsWithAny(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;

@@ -1,4 +1,4 @@
-// The guards of the individual APIs are tested in guards/.
+// Tests the authorization rules that all APIs share. The guards of individual APIs are tested in guards/.
 
 import { describe, expect, it } from 'vitest';
 import type { ListenerKind } from '../../wire/net/handler.ts';

@@ -1,5 +1,6 @@
-// Wraps a listener's handlers in authorization guards. Without an authorizer, the routes are left unchanged. With one,
-// an API that has no access rule fails an assertion, so it can never be served unchecked.
+// Wraps a listener's handlers in guards, which authorize each request. Without an authorizer, the routes are left
+// unchanged. With one, every API must have an access rule: a missing rule fails an assertion at startup, so that no API
+// is served unchecked.
 
 import { assert } from '../../core/assert.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';
@@ -45,8 +46,8 @@ const openApis: ReadonlySet<string> = new Set([
   'SaslAuthenticate',
   'GetTelemetrySubscriptions',
   'PushTelemetry',
-  // The delegation token APIs need no ACL here: access to a token is checked against its owner and renewers later, and
-  // plaintext listeners reject these APIs.
+  // Sending these delegation token requests needs no ACL. Access is checked per token instead, against its owner and
+  // renewers. Plaintext listeners reject these APIs.
   'RenewDelegationToken',
   'ExpireDelegationToken',
   'DescribeDelegationToken',
@@ -69,7 +70,7 @@ export function getApiAuthorizationMode(
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
   if (authorizedByHandler.has(api.name)) return 'checked-by-handler';
-  // The request is forwarded with the client's principal, and the controller authorizes it.
+  // The broker forwards these APIs to the controller, which authorizes them with the client's principal.
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }
 
@@ -91,7 +92,10 @@ function guardedRoute(route: Route, access: AccessControl, listener: ListenerKin
   };
 }
 
-/** Serves the authorized part of a request. A request that arrives before the ACLs are loaded waits for them. */
+/**
+ * Runs a request through its API's guard, which passes the authorized part to `serve`. Super users bypass the guard.
+ * Requests from other users wait until the ACLs have been loaded.
+ */
 export function serveAuthorized(
   access: AccessControl,
   listener: ListenerKind,

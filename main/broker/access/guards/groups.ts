@@ -74,8 +74,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
     key,
     ...noCoordinator,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
-    // Only brokers may look up a share coordinator. Denials for share keys carry an error message, while denials for
-    // group and transaction keys carry an empty one.
+    // Only a denied share coordinator lookup carries an error message. It is empty for group and transaction keys.
     errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
   return mapResponse(serve({ ...request, coordinatorKeys: allowed }), (response) => ({
@@ -172,8 +171,9 @@ type DescribedGroup = {
 type RefusedGroup = { readonly groupId: string; readonly errorCode: number; readonly errorMessage?: string };
 
 /**
- * Authorizes a describe request for consumer, share or streams groups. A group that uses a topic the client cannot
- * describe is replaced by a TOPIC_AUTHORIZATION_FAILED entry.
+ * Authorizes a describe request for consumer, share or streams groups. Returns the group ids to pass to the handler,
+ * and a `merge` function that adds the denied groups to the handler's results. `merge` also returns
+ * TOPIC_AUTHORIZATION_FAILED for any group that uses a topic which the client may not describe.
  */
 export function authorizeGroupDescribe<Group extends DescribedGroup>(
   access: AccessControl,

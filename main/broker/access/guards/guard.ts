@@ -1,8 +1,8 @@
-// Types and helpers for authorization guards. When an authorizer is configured, a guard runs before an API's handler
-// and does one of the following:
-// - passes the whole request to the handler
-// - passes only the authorized items, and adds errors for the other items to the response
-// - denies the request without calling the handler
+// Types and helpers for authorization guards. When an authorizer is configured, a guard wraps an API's handler. It can:
+// - pass the whole request to the handler
+// - pass only the authorized items, and add errors for the other items to the response
+// - remove from the response what the client may not see
+// - deny the request without calling the handler
 
 import type { Requester } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -44,7 +44,10 @@ export const authorizationErrors = {
   },
 } as const;
 
-/** Guards an API that requires a single permission on the cluster and is denied as a whole. */
+/**
+ * Creates a guard for an API that requires one permission on the cluster resource. Without that permission, the whole
+ * request is denied, and `refused` builds the response.
+ */
 export function createClusterPermissionGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,

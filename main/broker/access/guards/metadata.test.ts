@@ -19,7 +19,7 @@ describe('Metadata guard', () => {
     expect(response.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
-  it('v0 returns all topics for an empty list, but not when the list is empty only because every topic was denied', async () => {
+  it('a v0 request whose topics are all denied is not treated as a request for all topics', async () => {
     const everything = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
     expect(everything.answer.topics.map(({ name }) => name)).toEqual(['mine']);
     const other = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () =>
@@ -54,7 +54,7 @@ describe('Metadata guard', () => {
     [[], false],
     [['ALLOW User:alice CREATE on TOPIC new'], true],
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], true],
-  ])('auto-creates a missing topic only with CREATE permission: %j', async (rights, mayCreate) => {
+  ])('auto-creating a missing topic requires CREATE permission (ACLs: %j)', async (rights, mayCreate) => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC *', ...rights], topics };
     const request = { topics: [{ name: 'new' }], allowAutoTopicCreation: true };
     const { served, answer: response } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));

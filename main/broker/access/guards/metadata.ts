@@ -38,8 +38,8 @@ const metadataGuard = defineGuard(metadataApi, (access, context, request, serve)
   const { allowed, refused } = wantsAllTopics
     ? { allowed: null, refused: [] }
     : authorizeTopics(access, context, request.topics ?? [], request.allowAutoTopicCreation);
-  // Metadata version 0 treats an empty topic list as a request for all topics, so a list that is empty because every
-  // topic was denied needs special handling.
+  // In Metadata version 0, an empty topic list means "all topics". If every requested topic was denied, the handler
+  // therefore returns all topics, and they must be discarded.
   const hasNoAllowedTopics = context.apiVersion === 0 && allowed?.length === 0;
   const served = serve({ ...request, topics: hasNoAllowedTopics ? null : allowed });
   return mapResponse(served, (response) => {

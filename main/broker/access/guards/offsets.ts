@@ -141,9 +141,8 @@ type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number
 type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
- * The result of authorizing one group in an OffsetFetch request. It holds the part of the request to pass to the
- * handler (null if the group is denied), and a function that applies the authorization errors to the handler's
- * response.
+ * The result of authorizing one group in an OffsetFetch request. `allowed` is the part to pass to the handler, or null
+ * if the group is denied. `merge` adds errors for denied topics to the handler's response, or hides those topics.
  */
 type GroupFilter = {
   readonly groupId: string;
@@ -180,7 +179,10 @@ function filterOf(access: AccessControl, context: GuardContext, group: Requested
   return { groupId, allowed: { ...group, topics: allowed }, merge };
 }
 
-/** Returns the one group that an OffsetFetch request before version 8 holds in its top-level fields. */
+/**
+ * Converts an OffsetFetch request older than version 8, which names one group in its top-level fields, to an entry of
+ * the newer `groups` list.
+ */
 function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
   const named = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
   return { groupId, memberId: null, memberEpoch: -1, topics: named };

@@ -54,7 +54,7 @@ describe('Produce guard', () => {
     expect(written).toEqual(['mine']);
   });
 
-  it("with acks=0, propagates the handler's failure for the authorized topics", async () => {
+  it('with acks=0 and one denied topic, an error from the handler still reaches the caller', async () => {
     const access = await createTestAccessControl(given);
     const request = {
       transactionalId: null,

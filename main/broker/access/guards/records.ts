@@ -132,14 +132,15 @@ export const recordGuards: readonly GuardEntry[] = [
 ];
 
 /**
- * A function that returns true if a Fetch is denied access to the topic. `topicId` is the zero UUID when the topic is
+ * Returns true if the Fetch request is denied access to the topic. `topicId` is the zero UUID when the topic is
  * requested by name.
  */
 export type FetchAccessCheck = (topicId: string, topic: string) => boolean;
 
 /**
- * Builds the authorization check for a Fetch, or returns null if everything is allowed. A fetch session retains
- * partitions between requests, so the handler checks each partition as it reads it. Followers need CLUSTER_ACTION.
+ * Builds the authorization check for a Fetch, or returns null if everything is allowed. Followers need CLUSTER_ACTION,
+ * and consumers need READ on each topic. The handler applies the check to each partition that it reads, because a fetch
+ * session includes partitions that the request does not list.
  */
 export function createFetchAccessCheck(
   access: AccessControl,

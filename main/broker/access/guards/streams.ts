@@ -1,5 +1,5 @@
-// Guards for streams groups (KIP-1071). A member's topology may only name topics that it can describe. Permission to
-// create internal topics is checked later, when they are created.
+// Guards for streams groups (KIP-1071). A member needs DESCRIBE on every topic in its topology. Permission to create
+// internal topics is checked later, when they are created.
 
 import {
   streamsGroupDescribeApi,

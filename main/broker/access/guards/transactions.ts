@@ -48,7 +48,7 @@ export const transactionGuards: readonly GuardEntry[] = [
     if (!access.transactionalId(context, AclOperation.WRITE, request.v3AndBelowTransactionalId)) {
       return results(() => transactionalIdCode);
     }
-    // Clients may never add an internal topic to a transaction. As in Kafka, the authorizer is not consulted.
+    // Like Kafka, deny internal topics regardless of the ACLs: clients may never add them to a transaction.
     const mayWrite = (name: string): boolean =>
       !isInternalTopic(name) && access.topic(context, AclOperation.WRITE, name);
     const { refused } = splitByAuthorization(topics, ({ name }) => mayWrite(name));
