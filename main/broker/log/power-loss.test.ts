@@ -52,8 +52,8 @@ function machine(seed: number, settings: Record<string, string> = {}) {
 const seeds = Array.from({ length: 100 }, (_, seed) => seed);
 
 describe.each([
-  { stop: 'without a stop', isKilled: false },
-  { stop: 'with a kill in between', isKilled: true },
+  { stop: 'with no earlier restart', isKilled: false },
+  { stop: 'after an earlier kill and restart', isKilled: true },
 ])('a power loss $stop', ({ isKilled }) => {
   test('a truncated batch never reappears before the batches that replaced it', () => {
     for (const seed of seeds) {
