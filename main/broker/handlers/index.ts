@@ -1,5 +1,5 @@
-// The handler table: every API that this node serves to clients. ApiVersions responses and docs/reports/protocol.md are
-// generated from it.
+// The route tables of the client and controller listeners. Each listener's ApiVersions response is derived from its
+// routes.
 
 import type { AccessControl } from '../access/access.ts';
 import { route, type Route } from '../../wire/net/route.ts';

@@ -5,13 +5,12 @@
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
-/** The maximum number of deferred writes per event-loop iteration. Together they take a few milliseconds. */
+/** The number of deferred writes performed between two pauses. Together they take a few milliseconds. */
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * The number of writes queued within one delay period that counts as a burst, such as when many logs are created at
- * once. During a burst, the queued writes are postponed by another period, so that they do not compete with log
- * creation for the disk.
+ * If at least this many writes are queued during one delay, logs are probably being created in bulk. The writes then
+ * wait for another delay, so that they do not slow down the log creation.
  */
 const burstSizeMin = 500;
 
@@ -38,8 +37,8 @@ export class DeferredWriteQueue {
   }
 
   /**
-   * Starts the queued writes after a delay, and repeats the delay while many new writes keep arriving. The total wait
-   * is bounded, because each log is queued at most once.
+   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The wait
+   * cannot go on forever, because each log is queued at most once.
    */
   #delay(): void {
     const countBefore = this.#waiting.size;

@@ -8,8 +8,8 @@ const lockName = '.lock';
 const holderName = '.highwater-lock';
 
 /**
- * Acquires the directory's lock file, which records the holder's process, and keeps Kafka's empty `.lock` file open for
- * Kafka's tools. Throws LogDirectoryError if the directory is missing, in use or not writable.
+ * Locks a log directory with a file that identifies this process. Also creates the empty `.lock` file that a Kafka log
+ * directory has. Throws LogDirectoryError if the directory is missing, in use or not writable.
  */
 export function lockDirectory(options: {
   readonly disk: Disk;

@@ -20,8 +20,6 @@ export function parsePartitionDirectory(name: string): {
   const digits = live.slice(dash + 1);
   if (dash < 1 || !/^\d{1,10}$/.test(digits)) return null;
   const topic = live.slice(0, dash);
-  // Reject the directory name unless its topic part is a legal topic name. In a directory renamed for deletion, the
-  // topic part may be a name that Kafka shortened.
   if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic)) return null;
   const mark = marked?.[3];
   const state = mark === 'delete' || mark === 'stray' || mark === 'future' ? mark : 'live';
@@ -30,8 +28,8 @@ export function parsePartitionDirectory(name: string): {
 
 const fileNameCharactersMax = 255;
 /**
- * The maximum number of digits in a partition number that `parsePartitionDirectory` and Kafka's Integer.parseInt
- * accept.
+ * The maximum number of digits, including zero padding, in the partition number of a directory name.
+ * `parsePartitionDirectory` rejects longer numbers.
  */
 const partitionDigitsMax = 10;
 
@@ -50,17 +48,17 @@ export function deletedDirectoryName(topic: string, partition: number, hex: stri
 }
 
 /**
- * The directory name for a live log, normally `orders-3` as in Kafka. If a case-insensitive file system already holds
- * another topic's `Orders-3`, the partition number is padded with zeros (`orders-03`). Kafka parses that as the same
- * number and opens both.
+ * Returns the directory name for a live log, normally `orders-3` as in Kafka. On a case-insensitive file system,
+ * another topic's `Orders-3` may already occupy that name. The partition number is then padded with zeros
+ * (`orders-03`), which Kafka still parses as partition 3.
  */
 export function liveDirectoryName(disk: Disk, parent: string, topic: string, partition: number): string {
   const plain = partitionName(topic, partition);
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // Use the name if it is free, or if a directory with exactly this name and case exists. Such a directory is this
-    // log's own, left behind by a crash or a disk failure.
+    // Use the name if it is free. Also use it if a directory has exactly this name, in the same case: that is this
+    // log's own directory, left behind by a crash or a disk failure.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

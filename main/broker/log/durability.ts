@@ -1,5 +1,5 @@
-// Tracks a log's recovery point: the offset below which all records are synced, together with partition.metadata and
-// leader-epoch-checkpoint.
+// Tracks a log's recovery point: the offset below which all records are synced to disk, along with their topic id and
+// leader epochs.
 //
 // After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
 // point that is too low only makes recovery slower, but one that is too high would let partially written batches be
@@ -55,7 +55,10 @@ export class RecoveryPointTracker {
     return this.#failure;
   }
 
-  /** Syncs all segments and the directory, blocking, and then advances the recovery point to the log end. */
+  /**
+   * Syncs the unsynced segments and the partition directory, and then advances the recovery point to the log end
+   * offset. Blocks until done.
+   */
   flush(logEndOffset: Offset): void {
     const { segments, directory, marks } = this.#options;
     const { unsynced, active } = segments;
@@ -73,10 +76,12 @@ export class RecoveryPointTracker {
   /**
    * Flushes the log if a truncation has not been synced yet. Called before each append.
    *
-   * Pages reach the disk in any order. Without this flush, a power loss could restore a truncated batch in front of the
-   * batches that replaced it. The restored batch would have a valid checksum and a lower epoch, so the replica would
-   * diverge undetected. The whole log is flushed, because if only the truncated segment were synced, a power loss could
-   * keep that segment and lose the end of the previous one.
+   * Disk pages are written in any order. Without this flush, a power loss could keep some new batches but undo the
+   * truncation in front of them. The restored old batch would have a valid checksum, so the replica would diverge
+   * undetected.
+   *
+   * Syncing only the truncated segment is not enough, because a power loss could then still lose the end of the
+   * previous segment.
    */
   syncPendingTruncation(logEndOffset: Offset): void {
     if (this.#options.marks.hasTruncation) this.flush(logEndOffset);
@@ -98,8 +103,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * True if only the active segment is unsynced, and it has not been truncated. Syncing its `.log` file then makes
-   * every record durable.
+   * True if the only unsynced records are plain appends to the active segment, with no unsynced truncation. In that
+   * case, `syncAppends` is enough to sync all records.
    */
   get hasOnlyUnsyncedAppends(): boolean {
     const { segments, marks } = this.#options;
@@ -108,8 +113,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Syncs only the active segment's `.log` file. The recovery point does not advance, because the leader epochs of the
-   * new records are not synced.
+   * Syncs only the active segment's `.log` file. The recovery point does not advance, because that would also require
+   * syncing leader-epoch-checkpoint.
    */
   async syncAppends(): Promise<void> {
     try {
@@ -170,7 +175,10 @@ export class RecoveryPointTracker {
     this.#isClosed = true;
   }
 
-  /** Stops all further syncs without advancing the recovery point. */
+  /**
+   * Stops background syncs from continuing or advancing the recovery point. Called when the log is closed without a
+   * flush.
+   */
   abandon(): void {
     this.#isClosed = true;
   }

@@ -1,5 +1,5 @@
-// Loads `leader-epoch-checkpoint`. A damaged file is treated as empty and flagged, and recovery adds the epochs of the
-// batches that it reads.
+// Loads `leader-epoch-checkpoint`. A damaged file is reported through `isDamaged` and treated as empty. Recovery then
+// restores the epochs of the batches that it reads.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpointError, readEpochCheckpoint } from './checkpoints.ts';

@@ -14,7 +14,9 @@ export const openFilesMaxDefault = 768;
 export class FilePool {
   readonly disk: Disk;
   readonly #openFilesMax: number;
-  /** Open files in eviction order. A file used since the last scan moves to the back (second-chance eviction). */
+  /**
+   * The open files, in eviction order. Eviction gives a recently used file a second chance by moving it to the back.
+   */
   readonly #open = new Set<PooledFile>();
 
   constructor(disk: Disk, openFilesMax: number = openFilesMaxDefault) {
@@ -46,7 +48,8 @@ export class FilePool {
   }
 
   /**
-   * Evicts files until the pool is within its limit. `newest` is never evicted, because the caller is about to use it.
+   * Closes files until the pool is within its limit. Skips files that are being synced, and `newest`, which the caller
+   * is about to use.
    */
   #closeSome(newest: PooledFile): void {
     let rounds = this.#open.size * 2;
@@ -64,7 +67,10 @@ export class FilePool {
 /** The read-only operations of a file. */
 export type ReadableFile = Pick<File, 'read' | 'size'>;
 
-/** An open file handle. A sync in progress keeps it open after its owner has released it. */
+/**
+ * An open file and its number of syncs in progress. If the file is released during a sync, it is closed when the last
+ * sync ends.
+ */
 type OpenHandle = { readonly file: File; syncs: number; isReleased: boolean };
 
 export class PooledFile {
@@ -80,8 +86,8 @@ export class PooledFile {
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isKnownToExist: boolean;
   /**
-   * The number of changes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. The
-   * count starts at 1, because an earlier process may have left unsynced writes.
+   * Counts the writes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. It starts
+   * at 1, because an earlier process may have left unsynced writes.
    */
   #changeCount = 1;
   #syncedChangeCount = 0;

@@ -21,7 +21,10 @@ export class IndexFile {
   #blockFirst = -1;
   #blockCount = 0;
   #isPreallocated = false;
-  /** True if the file's contents were discarded and it must be truncated before the next write. */
+  /**
+   * True if `forget` has discarded the entries but the file still holds them. The file must be truncated before the
+   * next write.
+   */
   #isOutdated = false;
 
   constructor(file: PooledFile, entryBytes: number, maxBytes: number) {
@@ -41,7 +44,8 @@ export class IndexFile {
   }
 
   /**
-   * Returns the buffer that holds entry `index`, at `entryPosition(index)`. The buffer is valid until the next call.
+   * Returns a buffer that contains entry `index`, at the position given by `entryPosition(index)`. The buffer is valid
+   * until the next call.
    */
   entryBuffer(index: number): Buffer {
     const onDisk = this.count - this.#pendingCount;
@@ -55,7 +59,7 @@ export class IndexFile {
     return (index >= onDisk ? index - onDisk : index - this.#blockFirst) * this.entryBytes;
   }
 
-  /** Adds an entry and returns the buffer in which the caller must write it, at `entryPosition(count - 1)`. */
+  /** Adds an empty entry and returns its buffer. The caller must fill in the entry at `entryPosition(count - 1)`. */
   push(): Buffer {
     if (this.#pendingCount === pendingEntriesMax) this.writePending();
     assert(this.count <= this.maxEntries, `${this.file.path} is full`);
@@ -160,8 +164,8 @@ export class IndexFile {
   }
 
   /**
-   * Counts the entries in the index file, ignoring trailing all-zero entries, which are preallocated space left by a
-   * crash. A real entry can be all zeros only if it is the first one.
+   * Counts the entries in the index file. Trailing all-zero entries are preallocated space that a crash left behind,
+   * and are not counted. A binary search can find where they start, because no real entry after the first is all zeros.
    */
   #countOnDisk(): number {
     if (!this.file.exists()) return 0;

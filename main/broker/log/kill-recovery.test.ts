@@ -1,5 +1,5 @@
-// Recovery after a process kill without a power loss. The fast recovery, which skips most checksums, must give the same
-// state as a full one.
+// Tests recovery after a process kill without a power loss. Recovery then skips most checksums, and must still reach
+// the same state as a full recovery.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch, toPartitionId, toTopicId } from '../../core/ids.ts';
@@ -14,7 +14,10 @@ import type { PartitionLog } from './partition-log.ts';
 
 class Killed extends Error {}
 
-/** A disk that throws Killed after `changesMax` changes. If the fatal change is a write, half of it is applied. */
+/**
+ * Wraps a disk so that it throws Killed after `changesMax` modifications. If the failing modification is a write, half
+ * of its bytes are written.
+ */
 function dyingDisk(disk: Disk, changesMax: number): Disk {
   let changes = 0;
   const change = (partly?: () => void): void => {
@@ -157,7 +160,9 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 
-/** A formatted log directory on node 3 that counts the bytes read since it was last opened. */
+/**
+ * Formats a log directory. Returns a function that opens it, and one that reports the bytes read since the last open.
+ */
 function countedDirectory(settings: Record<string, string> = {}) {
   const world = new SimulatedWorld({ seed: 1 });
   const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 3, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
@@ -208,7 +213,7 @@ test('recovery reads only a fraction of the log after a kill, but all of it afte
   expect(readBytes()).toBeGreaterThan(3_000_000);
 });
 
-test('rolled segments that recovery skipped after a kill become durable with the next flush', () => {
+test('after a kill, the next flush also syncs the rolled segments that recovery did not read', () => {
   const { world, open, readBytes } = countedDirectory({ 'internal.segment.bytes': '1000000' });
   const first = open().createLog('t', toPartitionId(0), topicId);
   append(first, ['first']);

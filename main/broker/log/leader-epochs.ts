@@ -41,8 +41,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns the largest known epoch that is at most `epoch`, with its end offset. Null if `epoch` is negative or newer
-   * than every known epoch.
+   * Returns the largest known epoch that is at most `epoch`, with its end offset, as OffsetsForLeaderEpoch does.
+   * Returns null if `epoch` is negative or newer than every known epoch.
    */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;
@@ -66,8 +66,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Removes the epochs that end at or before `startOffset`. The epoch that contains `startOffset` then starts at that
-   * offset. Returns true if anything changed.
+   * Drops the epoch history below `startOffset`, the new log start offset. The oldest remaining epoch is moved to start
+   * there. Returns true if anything changed.
    */
   truncateFromStart(startOffset: number): boolean {
     const index = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);

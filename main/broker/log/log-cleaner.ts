@@ -48,7 +48,7 @@ export type LogCleanerOptions = {
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
   readonly #cleanedTo: Map<string, number>;
-  /** Logs with unreadable batches, which are skipped until the next start. */
+  /** The names of the logs that the cleaner could not read. They are skipped until the broker restarts. */
   readonly #uncleanable = new Set<string>();
   #work: Work | null = null;
   /** The last time at which no log needed compaction. */
@@ -129,8 +129,8 @@ export class LogCleaner {
   }
 
   /**
-   * Applies retention to compacted logs. This is needed even if `cleanup.policy` is only `compact`, because
-   * DeleteRecords can leave whole segments below the log start offset.
+   * Applies retention to compacted logs. Logs with `cleanup.policy=compact` alone are included, because segments below
+   * the log start offset are deleted under any policy.
    */
   #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
     for (const log of logs) {

@@ -38,13 +38,15 @@ export type LogConfig = {
   readonly messageTimestampAfterMaxMs: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElectionEnable: boolean;
-  // The broker setting `producer.id.expiration.ms`. This field and the next one come from broker settings, not topic
-  // settings.
+  // `producer.id.expiration.ms`. Unlike the fields above, this one and the next are broker settings.
   readonly producerIdExpirationMs: number;
   readonly transactionPartitionVerificationEnable: boolean;
 };
 
-/** Replaces Java's Long.MAX_VALUE, which Kafka uses to mean "never". */
+/**
+ * The duration that means "never". It stands for Long.MAX_VALUE in Kafka's settings, which a JavaScript number cannot
+ * hold exactly.
+ */
 export const infiniteDurationMs = Number.MAX_SAFE_INTEGER;
 const weekMs = 7 * 24 * 3600 * 1000;
 const dayMs = 24 * 3600 * 1000;

@@ -17,9 +17,11 @@ export class LogDirectories {
   readonly #online: LogDirectory[];
   /** Paths of the directories that failed, at startup or later. */
   readonly #offline: string[];
-  /** All paths: the directories that opened, in `log.dirs` order, then those that failed at startup. */
+  /**
+   * The paths of all log directories. Those that opened at startup come first, followed by those that failed to open.
+   */
   readonly #paths: readonly string[];
-  /** Paths of directories that get no new logs (KIP-1066). */
+  /** The paths of the cordoned directories, in which no new logs should be placed (KIP-1066). */
   #cordoned: ReadonlySet<string> = new Set();
   /**
    * The log directory requested through AlterReplicaLogDirs for each log that does not exist yet, keyed by `topic-n`.
@@ -55,7 +57,9 @@ export class LogDirectories {
     return this.#paths;
   }
 
-  /** The broker epoch of the last clean shutdown, or null unless all online directories recorded the same one. */
+  /**
+   * The broker epoch of the last clean shutdown. Null if the shutdown was unclean or the online directories disagree.
+   */
   get previousBrokerEpoch(): number | null {
     const [first = null, ...others] = this.#online.map((each) => each.previousBrokerEpoch);
     return others.every((each) => each === first) ? first : null;
@@ -105,9 +109,9 @@ export class LogDirectories {
   }
 
   /**
-   * Whether the broker may create an empty log for a replica that is assigned to `directoryId` but was not found on
-   * disk. Returns false if the replica's real log may be in a failed directory, because the new empty log would then
-   * hide the replica's data.
+   * Whether the broker may create an empty log for a replica that was not found on disk. `directoryId` is the replica's
+   * directory according to the metadata. Returns false if that directory may be offline, because an empty log would
+   * hide the data in it.
    */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;
@@ -142,7 +146,7 @@ export class LogDirectories {
   }
 
   /**
-   * Sets the directory in which the partition's log will be created later. Has no effect if `directory` already holds
+   * Remembers `directory` as the place to create the partition's log later. Does nothing if `directory` already holds
    * the log or its future copy.
    */
   prefer(topic: string, partition: PartitionId, directory: LogDirectory): void {
@@ -160,8 +164,8 @@ export class LogDirectories {
     const from = present(this.directoryOf(log), `directory of ${log.name}`);
     const to = present(this.directoryOf(future), `directory of future log ${future.name}`);
     future.flush();
-    // Delete the current log before promoting the future log. A crash between the two steps then leaves only the future
-    // log, which the next start promotes if the metadata assigns the replica to that directory.
+    // Delete the current log before promoting the future log, so that a crash never leaves two live logs. After a crash
+    // between the two steps, `promoteAbandoned` finishes the move.
     from.deleteLog(topic, partition);
     // Sync the deletion. Otherwise a power loss could restore the old log beside the new one.
     from.syncNames();
@@ -172,8 +176,8 @@ export class LogDirectories {
   }
 
   /**
-   * Completes the moves that a crash interrupted: promotes each future log that has no live log and whose directory is
-   * the one assigned in the metadata.
+   * Finishes the replica moves that a crash interrupted. A future log is promoted if its partition has no live log and
+   * the metadata assigns the replica to the future log's directory.
    */
   promoteAbandoned(
     directoryIdOf: (log: PartitionLog) => string | null,
@@ -266,8 +270,8 @@ export class LogDirectories {
 
   /**
    * Throws if two directories hold the same partition with the same topic id, because only the user can decide which
-   * copy to keep. Copies with different topic ids are allowed: one belongs to a topic that was deleted while its
-   * directory was offline, and is later identified as a stray log.
+   * copy to keep. Different topic ids are allowed: one copy then belongs to a deleted topic, and is later detected as a
+   * stray log.
    */
   #rejectDuplicateLogs(): void {
     const known = new Map<string, { readonly path: string; readonly topicId: TopicId | null }>();

@@ -57,7 +57,7 @@ test('open rejects a directory that is missing, unformatted, or belongs to anoth
   expect(() => open(disk, { clusterId: 'another' })).toThrow(
     /belongs to cluster a-cluster-of-tests-xyz, not to another/,
   );
-  // A failed open releases the lock.
+  // This open succeeds only if the failed ones released the lock.
   open(disk).close(1);
 });
 
@@ -125,7 +125,7 @@ test('removal of a busy deleted directory is retried and does not count as a dis
   expect([left().length, directory.failure]).toEqual([0, null]);
 });
 
-test('a deleted partition is renamed immediately and removed after the delay, even across a restart', () => {
+test("a deleted log's directory is renamed at once and removed after file.delete.delay.ms, even across a restart", () => {
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
@@ -168,7 +168,7 @@ test('a recreated topic inherits no checkpoint entries from the deleted topic of
   expect(text(disk, 'recovery-point-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
   expect(text(disk, 'replication-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
   expect(directory.checkpointedHighWatermark({ topic: 't', partition })).toBe(0);
-  // Simulate a power loss that tears the unsynced partition.metadata.
+  // Simulate a power loss that leaves the unsynced partition.metadata partially written.
   const file = disk.open('/node-3/t-0/partition.metadata', 'write');
   file.truncate(7);
   file.close();
@@ -261,8 +261,7 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   const log = directory.createLog('t', toPartitionId(0), topicId);
   for (let index = 0; index < 40; index++) append(log, [record(`value ${index}`, startMs, `key ${index % 4}`)]);
   const before = log.sizeBytes;
-  // Keep calling `maintain` until the cleaner is idle. The cleaner's idle backoff is far longer than any pause within a
-  // compaction pass.
+  // Call `maintain` until the cleaner is idle, which it signals by not needing another call for at least a second.
   for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
@@ -270,7 +269,7 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   expect(text(disk, 'cleaner-offset-checkpoint')).toBe(`0\n1\nt 0 ${cleanedTo}\n`);
 });
 
-test('createLog rewrites a torn partition.metadata with the topic id from the metadata', () => {
+test('createLog repairs a partially written partition.metadata with the given topic id', () => {
   const world = new SimulatedWorld({ seed: 10 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
@@ -291,8 +290,8 @@ test('the first append makes the topic id survive a power loss', () => {
   const world = new SimulatedWorld({ seed: 15 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
-  // Sync only the parent directory, as if the file system had written the partition directory's entry to disk without
-  // being asked to.
+  // Make the partition directory itself survive the crash, but none of its unsynced files. A file system may do this on
+  // its own.
   world.runtimeFor(3).disk.syncDirectory('/node-3');
   world.crash(3);
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
@@ -323,7 +322,7 @@ test('a power loss does not restore the clean shutdown marker of an earlier run'
   expect(open(world.runtimeFor(3).disk)).toMatchObject({ hadCleanShutdown: false, previousBrokerEpoch: null });
 });
 
-test('the first flush syncs the topic id of a log that was empty at the last clean shutdown', () => {
+test('a log that was empty at a clean shutdown keeps its topic id through an append, a flush and a power loss', () => {
   const world = new SimulatedWorld({ seed: 14 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -352,14 +351,14 @@ test('raising the log start offset syncs the topic id before it advances the rec
   expect([0, 1].map((index) => directory.getLog('t', toPartitionId(index))?.topicId)).toEqual([topicId, topicId]);
 });
 
-test('an empty log with a torn partition.metadata still opens after a clean shutdown', () => {
+test('an empty log with a partially written partition.metadata still opens after a clean shutdown', () => {
   const world = new SimulatedWorld({ seed: 11 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
   append(first.createLog('t', toPartitionId(1), topicId), ['a']);
   first.createLog('t', toPartitionId(0), topicId);
   first.close(7);
-  // A power loss can leave arbitrary contents in a file whose name was synced but whose data was not.
+  // Damage the file as a power loss could, since a clean shutdown does not sync an empty log's partition.metadata.
   const file = world.runtimeFor(3).disk.open('/node-3/t-0/partition.metadata', 'write');
   file.truncate(20);
   file.close();
@@ -416,7 +415,7 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test('a promoted future log gets a zero-padded directory name if its name collides by case with another topic', () => {
+test("a promoted future log gets a zero-padded directory name if another topic's name differs only in case", () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

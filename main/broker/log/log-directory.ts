@@ -1,9 +1,11 @@
 // One log directory of a node: its lock, identity, checkpoint files and partition logs. The broker's timers drive the
 // periodic work through `maintain` and the checkpoint methods.
 //
-// The next start skips recovery if it finds the clean shutdown marker. The marker is therefore written only after all
-// records and checkpoints are synced, and never after a disk error. Checkpoint entries are keyed by partition name, not
-// topic id, so a deleted topic's entries are purged before a log of the same name is created.
+// After a clean shutdown, the next start skips recovery for the logs that were fully synced. The clean shutdown marker
+// is therefore written only after all records and checkpoints are synced, and never after a disk error.
+//
+// Checkpoint entries are keyed by partition name, not topic id, so a deleted topic's entries are purged before a log of
+// the same name is created.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { assert, present } from '../../core/assert.ts';
@@ -75,7 +77,10 @@ export type LogDirectoryOptions = {
    * directory.
    */
   readonly lockFile?: string;
-  /** The environment of the node's other directories, so that all share one file pool and one tail cache. */
+  /**
+   * Resources to share with the node's other log directories, such as the file pool and the tail cache. If omitted, the
+   * directory creates its own.
+   */
   readonly environment?: LogEnvironment;
 };
 
@@ -101,7 +106,10 @@ export class LogDirectory {
   readonly #lock: { release(): void };
   readonly #shutdownMarkers: ShutdownMarkers;
   readonly #logs = new Map<string, PartitionLog>();
-  /** Future logs: copies in progress that will replace logs in the node's other directories. Keyed by `topic-n`. */
+  /**
+   * The future logs, keyed by `topic-n`. Each is the incomplete copy of a replica that is moving here from another
+   * directory.
+   */
   readonly #futures = new Map<string, PartitionLog>();
   readonly #highWatermarks: Map<string, number>;
   readonly #cleaner: LogCleaner;
@@ -115,8 +123,8 @@ export class LogDirectory {
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
   /**
-   * The logs for which `settle` synced only the records, and not the indexes and other rebuildable files, because the
-   * disk is slow.
+   * The logs whose records `settle` synced, but whose indexes and other rebuildable files it skipped because the disk
+   * is slow.
    */
   #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
   #nextRetentionMs: number;
@@ -194,8 +202,8 @@ export class LogDirectory {
     const existing = this.getLog(topic, partition);
     if (existing !== null) {
       existing.adoptTopicId(topicId);
-      // Apply the topic's settings now, because existing logs are opened at startup, before the metadata with those
-      // settings is loaded.
+      // An existing log was opened at startup, before the cluster metadata was loaded, so give it the topic's settings
+      // now.
       if (config !== undefined) existing.updateConfig(config);
       return existing;
     }
@@ -244,7 +252,7 @@ export class LogDirectory {
 
   /**
    * Turns a future log into the live log: closes and syncs it, renames its directory and reopens it. The previous live
-   * log must already be deleted, or a crash would leave two.
+   * log must already be deleted, or a crash could leave two live logs for the partition.
    */
   promoteFuture(topic: string, partition: PartitionId): PartitionLog {
     const name = partitionName(topic, partition);
@@ -286,8 +294,8 @@ export class LogDirectory {
   }
 
   /**
-   * Purges the checkpoint entries that a deleted log with the same name left behind. If the new log inherited those
-   * entries, a restart would skip the new log's recovery or hide its first records.
+   * Removes the checkpoint entries left by a deleted log with the same name. A new log must not inherit them: after a
+   * restart, the old recovery point would skip its recovery and the old log start offset would hide its records.
    */
   #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);

@@ -14,8 +14,8 @@ export type LogEnvironment = SegmentEnvironment & {
   readonly deferredWrites: DeferredWriteQueue;
   readonly journal?: Journal;
   /**
-   * The file that stores the topic ids of all new logs in the log directory. If absent, each log syncs its own
-   * partition.metadata instead.
+   * One file with the topic ids of the directory's new logs, so that a single sync makes all those ids durable. If
+   * omitted, each log syncs its own partition.metadata.
    */
   readonly topicIds?: TopicIdFile;
 };
@@ -34,16 +34,19 @@ export type PartitionLogOptions = {
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
-  /** True if the machine has not lost power since an unclean shutdown, so every completed write is intact. */
+  /**
+   * True if the previous process died without the machine losing power, so that all its completed writes are intact,
+   * even unsynced ones.
+   */
   readonly hasKeptPower?: boolean;
   /**
-   * Whether the tail cache also stores the batches that this replica appends as a follower. Set for the metadata log,
-   * which is read right after each append on followers too. Other logs are normally read only on the leader.
+   * Whether batches appended as a follower are also kept in the tail cache, the in-memory copy of the newest batches.
+   * Only the metadata log needs this, because followers read it right after each append.
    */
   readonly isReadWhileFollowing?: boolean;
   /**
-   * Called when a truncation lowers the recovery point. The checkpoint must be rewritten before the next append, or
-   * recovery would trust the new, unsynced records.
+   * Called when a truncation lowers the recovery point. The callback must rewrite recovery-point-offset-checkpoint at
+   * once, or recovery would trust unsynced records appended after the truncation.
    */
   readonly onRecoveryPointLowered?: () => void;
 };

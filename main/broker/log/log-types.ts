@@ -16,7 +16,7 @@ export type AppendAsLeaderOptions = {
   readonly origin: AppendOrigin;
   readonly verificationGuard?: VerificationGuard | null;
   /**
-   * The transaction version from WriteTxnMarkers. Version 2 requires a producer epoch above the last one seen
+   * The transaction version of a marker, from WriteTxnMarkers. With version 2, the marker must bump the producer epoch
    * (KIP-890).
    */
   readonly transactionVersion?: number;

@@ -11,7 +11,7 @@ export const metaPropertiesName = 'meta.properties';
 export type MetaProperties = {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** The directory's id, as 22 characters of URL-safe base64. */
+  /** The directory's id, as 22 characters of URL-safe base64. Empty if meta.properties has no `directory.id`. */
   readonly directoryId: string;
 };
 

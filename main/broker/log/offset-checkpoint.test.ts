@@ -51,8 +51,7 @@ test('writeNow supersedes a background write in progress', async () => {
   await world.runFor(5000);
   await renewal;
   expect(textOn(disk)).toBe('0\n1\nt 0 3\n');
-  // Write offset 9, the value of the superseded background write. The checkpoint must not skip this write on the
-  // assumption that the file already holds 9.
+  // The cancelled background write had offset 9. Check that a later write of 9 is not skipped as unchanged.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 9 };
   checkpoint.writeNow();
   expect(textOn(disk)).toBe('0\n1\nt 0 9\n');

@@ -2,8 +2,8 @@
 // compaction pass stops at the last fully mapped batch, and a later pass continues from there.
 
 /**
- * The default memory limit of the offset map. It is lower than Kafka's log.cleaner.dedupe.buffer.size (about five
- * million keys), because logs on a laptop have fewer keys.
+ * The default memory limit of the offset map. Kafka's default (`log.cleaner.dedupe.buffer.size`) is 128 MiB, about five
+ * million keys, but logs on a laptop have fewer keys.
  */
 export const offsetMapBytesMaxDefault = 32 * 1024 * 1024;
 /** The approximate memory per entry, excluding its key. */
@@ -22,7 +22,8 @@ export class OffsetMap {
 
   /** Returns false if the key is new and the map is full. */
   put(key: Buffer, offset: number): boolean {
-    // Latin-1 maps each byte to a distinct character, which V8 stores in one byte.
+    // Use a Latin-1 string as the map key. It represents any bytes without loss, and V8 stores it with one byte per
+    // character.
     const text = key.toString('latin1');
     if (!this.#offsets.has(text)) {
       const bytes = text.length + entryBytes;

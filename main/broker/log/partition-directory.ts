@@ -26,7 +26,7 @@ import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
-/** An object, such as a segment list, that creates its remaining files later. `completeFiles` creates them. */
+/** An object whose files, such as a new segment's indexes, are not created until `completeFiles` is called. */
 export type DeferredFileCreator = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
@@ -36,7 +36,7 @@ const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
 type MetadataFileName = (typeof metadataFileNames)[number];
 
-/** An empty array that all logs share as the initial value of their usually empty lists, to save memory. */
+/** A shared empty array. Most logs never add to the lists that start with it, so sharing it saves memory. */
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
@@ -53,30 +53,33 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #topicIds: TopicIdFile | null;
   readonly #owner: FailureListener;
   /**
-   * A counter that increases with each change to this directory. A sync notes the counter when it starts, because it
-   * covers only the changes made before then.
+   * Numbers the changes to this directory. A background sync uses these numbers to detect changes that were made while
+   * it ran.
    */
   #changeCount = 0;
   /**
-   * For each of partition.metadata and leader-epoch-checkpoint, the value of `#changeCount` when the file was last
-   * changed, or 0 if the file is synced.
+   * The number of the latest unsynced change to partition.metadata and to leader-epoch-checkpoint, or 0 for a file that
+   * is synced.
    */
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
   /**
-   * The value of `#changeCount` at the latest unsynced file creation, rename or removal, or null if the directory's
-   * entries are synced.
+   * Null if the directory's list of files is synced. Otherwise the value of `#changeCount` when a file was last
+   * created, renamed or removed.
    */
   #unsyncedNames: number | null = 0;
   #isParentUnsynced: boolean;
-  /** The entries in the checkpoint file, or null if unknown. */
+  /** The entries in leader-epoch-checkpoint, or null if they are unknown. */
   #storedEpochs: readonly EpochEntry[] | null = null;
-  /** Returns the current epochs. Set while a deferred checkpoint write is pending. */
+  /**
+   * The function that supplies the epochs for a pending write of leader-epoch-checkpoint, or null if no write is
+   * pending.
+   */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
   #incomplete: DeferredFileCreator | null = null;
   #removals: readonly Removal[] = none;
-  /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
+  /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
   #found: readonly MetadataFileName[] = none;
 
   constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: FailureListener) {
@@ -92,8 +95,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Marks partition.metadata and leader-epoch-checkpoint as unsynced if they exist, so that the next flush syncs them.
-   * Call it after a crash. Also call it for an empty log, because a clean shutdown does not sync an empty log's files.
+   * Makes the next flush sync the partition.metadata and leader-epoch-checkpoint that an earlier process wrote. They
+   * may be unsynced after a crash, and also if the log was empty at a clean shutdown.
    */
   noteUnsyncedFiles(): void {
     for (const name of this.#found) this.#unsyncedFiles[name] = ++this.#changeCount;
@@ -106,8 +109,11 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Returns the stored topic id, or stores and returns `topicId` if there is none. Throws LogError if the two differ.
-   * `mayBeTorn` means that the file was never synced and may be incomplete.
+   * Returns the log's stored topic id. If none is stored, writes `topicId` to partition.metadata and returns it. Throws
+   * LogError if `topicId` differs from the stored id.
+   *
+   * Set `mayBeTorn` if partition.metadata may be partially written. A missing or damaged file is then restored from the
+   * log directory's topic id file, if possible.
    */
   openTopicId(name: string, topicId: TopicId | null, mayBeTorn: boolean): TopicId | null {
     const path = joinPath(this.path, partitionMetadataName);
@@ -156,14 +162,14 @@ export class PartitionDirectory implements DeferredWriter {
     return loaded;
   }
 
-  /** Writes the recovered epochs if they differ from the file. */
+  /** Rewrites leader-epoch-checkpoint if it differs from the epochs found by recovery. */
   correctEpochs(entries: readonly EpochEntry[]): void {
     if (!isSame(entries, this.#storedEpochs)) this.writeEpochs(entries);
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // If leader-epoch-checkpoint is still empty, write it in place instead of renaming a new file over it. An empty
-    // file has no contents to lose, and such a rename would make the file system flush immediately.
+    // Write the first entries in place. An empty file has nothing to lose, and renaming a new file over it would make
+    // the file system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;
@@ -172,8 +178,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Defers writing the leader epoch checkpoint. A directory sync forces the write, so the checkpoint never lags the
-   * recovery point.
+   * Schedules a write of leader-epoch-checkpoint. `sync` and `syncNow` perform a pending write first, so the file
+   * always covers the records below the recovery point.
    */
   deferEpochWrite(entries: () => readonly EpochEntry[]): void {
     this.#deferredEpochs = entries;
@@ -201,8 +207,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Performs the deferred file writes before a clean shutdown. Skips rewriting leader-epoch-checkpoint if the only new
-   * epochs have no records, because the next start would discard those epochs.
+   * Performs the deferred file writes before a clean shutdown. New leader epochs without records do not cause a write,
+   * because the next start would discard them anyway.
    */
   completeBeforeClose(logEndOffset: number): void {
     const isWithin = ({ startOffset }: EpochEntry): boolean => startOffset < logEndOffset;
@@ -212,7 +218,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#completeFiles();
   }
 
-  /** Creates an empty checkpoint, as Kafka does before the first epoch. */
+  /** Creates an empty leader-epoch-checkpoint, as Kafka does for a log that has no epochs yet. */
   createEpochFile(): void {
     this.#lacksEpochFile = false;
     writeNewFile(this.#disk, joinPath(this.path, epochCheckpointName), '');

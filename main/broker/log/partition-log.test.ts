@@ -111,7 +111,7 @@ describe('reading', () => {
 });
 
 describe('truncating', () => {
-  test('removes all batches from the truncation offset on, and later appends continue at that offset', () => {
+  test('truncateTo removes all batches from the given offset on, and later appends continue at that offset', () => {
     for (const offset of [0, 1, 17, 40, 77]) {
       const disk = newDisk();
       const log = openTestLog({ disk, settings: smallSegments });
@@ -131,7 +131,7 @@ describe('truncating', () => {
     }
   });
 
-  test('at the log end offset removes only leader epochs that have no records', () => {
+  test('truncateTo the log end offset removes only the leader epochs that have no records', () => {
     const log = openTestLog({ disk: newDisk() });
     append(log, ['a'], {}, 3);
     log.assignEpoch(toLeaderEpoch(5), toOffset(1));
@@ -139,7 +139,7 @@ describe('truncating', () => {
     expect(log.latestEpoch).toBe(3);
   });
 
-  test('the whole log restarts the log at the given offset, and a reopened log keeps that offset', () => {
+  test('truncateFullyAndStartAt empties the log and starts it at the given offset, even after reopening', () => {
     const disk = newDisk();
     const log = openTestLog({ disk, settings: smallSegments });
     fill(log, 30);
@@ -150,7 +150,7 @@ describe('truncating', () => {
     expect(readLogContents(openTestLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
   });
 
-  test('forgets the sequence numbers of the removed batches', () => {
+  test('truncateTo forgets the producer sequence numbers of the removed batches', () => {
     const log = openTestLog({ disk: newDisk() });
     const producer = (baseSequence: number) => ({ producerId: 9, producerEpoch: 0, baseSequence });
     append(log, ['a'], producer(0));
@@ -184,7 +184,7 @@ describe('appendAsFollower', () => {
     expect(readLogContents(log)).toEqual(['0:a', '1:b', '2:c', '3:d', '4:e', '5:f']);
   });
 
-  test('rejects offsets below the log end and skips batches of a newer epoch', () => {
+  test('rejects offsets below the log end offset, and skips batches newer than the given leader epoch', () => {
     const log = openTestLog({ disk: newDisk() });
     log.appendAsFollower(batchOf(['a', 'b'], { baseOffset: 0, partitionLeaderEpoch: 1 }));
     const stale = batchOf(['b'], { baseOffset: 1, partitionLeaderEpoch: 1 });
@@ -217,7 +217,7 @@ describe('retention', () => {
     expect(() => log.read(0, 100, 'log-end', true)).toThrow(OffsetOutOfRangeError);
   });
 
-  test('rolls before deleting the last segment, so offsets continue', () => {
+  test('rolls a new segment before deleting the last one, so that offsets do not restart at 0', () => {
     const clock = createManualClock(startMs);
     const log = openTestLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
     append(log, ['a', 'b']);
@@ -292,7 +292,7 @@ describe('reopening a log', () => {
     expect(append(again, ['a', 'b'], options)).toMatchObject({ isDuplicate: true, firstOffset: 0, lastOffset: 1 });
   });
 
-  test("syncs the previous process's unsynced files with the next flush", () => {
+  test('after a kill, the next flush syncs the metadata files that the previous process left unsynced', () => {
     const world = new SimulatedWorld({ seed: 1 });
     world.runtimeFor(1).disk.makeDirectory('/data');
     append(openTestLog({ disk: world.runtimeFor(1).disk }), ['a']);
@@ -333,14 +333,14 @@ describe('reopening a log', () => {
     expect(synced).toEqual(['.log', '.log', '.index', '.timeindex']);
   });
 
-  test('after an unclean shutdown rebuilds the leader epochs from the batches instead of trusting the checkpoint', () => {
+  test('after an unclean shutdown, rebuilds the leader epochs from the batches instead of trusting the checkpoint', () => {
     const disk = newDisk();
     const log = openTestLog({ disk });
     append(log, ['a'], {}, 1);
     append(log, ['b', 'c'], {}, 2);
     log.abandon();
-    // Simulate a power loss that undid a truncation to offset 0, but kept the leader-epoch-checkpoint that was written
-    // after the truncation.
+    // Simulate a truncation to offset 0 followed by a new epoch 3, of which only the checkpoint update survived a power
+    // loss.
     const file = disk.open('/data/t-0/leader-epoch-checkpoint', 'create');
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
@@ -364,7 +364,7 @@ describe('reopening a log', () => {
   });
 
   test.each(Array.from({ length: 25 }, (_, seed) => seed))(
-    'seed %i: a power loss keeps all flushed records and never leaves a record that was not written at its offset',
+    'seed %i: after a power loss, all flushed records remain and every record is at its original offset',
     (seed) => {
       const world = new SimulatedWorld({ seed });
       const random = seededRandom(seed, 'script');
@@ -465,8 +465,8 @@ describe('damaged files', () => {
       for (let from = 0; from < expected.length; from += 3) {
         expect(readLogContents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
       }
-      // Append enough data to add an offset index entry. The new entry's offset must be above that of the previous,
-      // possibly corrupted, entry.
+      // Append enough data to add an offset index entry. This would throw if a corrupted entry with a higher offset
+      // were still in the index.
       for (let count = 0; count < 3; count++) append(log, ['more'.repeat(20)]);
       log.truncateTo(expected.length);
       log.close();
@@ -492,7 +492,7 @@ describe('damaged files', () => {
     }
   });
 
-  test('a segment that lost its index in an unclean shutdown keeps the batches of all epochs', () => {
+  test('recovery of a segment with a missing offset index keeps all batches and leader epochs', () => {
     const disk = newDisk();
     const first = openTestLog({ disk, settings });
     for (const epoch of [1, 3, 5]) {

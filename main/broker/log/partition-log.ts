@@ -106,8 +106,8 @@ export class PartitionLog implements FailureListener {
     this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
     this.#tail = environment.tailCache.newTail(options.isReadWhileFollowing);
     this.#directory = new PartitionDirectory(options, this);
-    // partition.metadata and leader-epoch-checkpoint may be torn if the log was never flushed. Even a clean close does
-    // not sync them for an empty log.
+    // If the log was never flushed, partition.metadata and leader-epoch-checkpoint may be partially written. This holds
+    // even after a clean shutdown, which does not sync these files for an empty log.
     const mayBeTorn = options.recoveryPoint === 0;
     this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
     const { epochs, isMissing, isDamaged } = this.#directory.loadEpochs();
@@ -153,9 +153,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Sets the topic id of a log whose partition.metadata was lost or partially written in a power loss, and rewrites the
-   * file. The file must be repaired before the log is first flushed, because startup rejects a damaged
-   * partition.metadata in a flushed log.
+   * Repairs a log that lost its topic id in a power loss, by writing `topicId` to partition.metadata. Does nothing if
+   * the log has an id. Call it before the first flush, because startup rejects a flushed log whose partition.metadata
+   * is damaged.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -183,8 +183,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * The limit of read_committed reads: the start of the first open or unreplicated transaction, or else the high
-   * watermark.
+   * The limit of read_committed reads. It is the high watermark, unless an earlier transaction is still open or its
+   * marker is not yet replicated.
    */
   get lastStableOffset(): Offset {
     const firstUnstable = this.#producers.state.firstUnstableOffset;
@@ -238,8 +238,8 @@ export class PartitionLog implements FailureListener {
       return this.#appendAsFollower(records, leaderEpoch);
     } catch (error) {
       if (!(error instanceof UnexpectedAppendOffsetError) || !this.#beginsWithin(error)) throw error;
-      // DeleteRecords moved the leader's log start offset into the middle of a batch, and this follower's log is empty.
-      // As in Kafka, restart the log at that batch's base offset. Otherwise the follower could never append the batch.
+      // This log is empty and starts in the middle of the fetched batch, which happens after DeleteRecords on the
+      // leader. As in Kafka, restart the log at the batch's base offset, or the batch could never be appended.
       this.truncateFullyAndStartAt(error.firstOffset, this.#logStartOffset);
       return this.#appendAsFollower(records, leaderEpoch);
     }
@@ -261,8 +261,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Reads whole batches, starting with the one that contains `startOffset`. The result is empty at or above the limit.
-   * Throws OffsetOutOfRangeError below the log start offset or above the log end offset.
+   * Reads whole batches, starting with the one that contains `startOffset`. Returns no records if `startOffset` has
+   * reached `limit`. Throws OffsetOutOfRangeError if `startOffset` is outside the log.
    */
   read(startOffset: number, maxBytes: number, limit: ReadLimit, minOneBatch: boolean): ReadResult {
     assert(!this.#isClosed, `${this.name} is closed`);
@@ -349,8 +349,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Removes all records and restarts the log at `offset`. Used by a follower that has fallen behind its leader's log
-   * start offset.
+   * Removes all records and restarts the log at `offset`, for example when a follower has fallen behind its leader's
+   * log start offset.
    */
   truncateFullyAndStartAt(offset: number, logStartOffset: number = offset): void {
     this.#tail.clear();
@@ -368,8 +368,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Syncs partition.metadata and leader-epoch-checkpoint before the recovery point first rises above 0. Startup assumes
-   * that partition.metadata is intact whenever the recovery point is above 0.
+   * Call this before raising the recovery point without a flush. Startup assumes that partition.metadata is intact
+   * whenever the recovery point is above 0, so the file must be synced first.
    */
   #syncFirstFiles(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
@@ -384,8 +384,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * The largest epoch that is at most `leaderEpoch`, with its end offset. Null if unknown, which Kafka reports as (-1,
-   * -1).
+   * Returns the largest known epoch that is at most `leaderEpoch`, with its end offset. Returns null where Kafka would
+   * respond with (-1, -1).
    */
   endOffsetForEpoch(leaderEpoch: number): EpochEndOffset | null {
     return this.#epochs.endOffsetFor(leaderEpoch, this.#logEndOffset);
@@ -477,8 +477,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * The value to store in log-start-offset-checkpoint, or null if no entry is needed because the first segment's base
-   * offset implies the log start offset.
+   * The log start offset for log-start-offset-checkpoint. Null if it does not exceed the first segment's base offset,
+   * in which case no entry is needed.
    */
   get logStartOffsetToCheckpoint(): Offset | null {
     return this.#logStartOffset > this.#segments.first.baseOffset ? this.#logStartOffset : null;
@@ -490,8 +490,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Starts a compaction pass. The generator returns the next first dirty offset, or null if the log changed during the
-   * pass.
+   * Starts a compaction pass. When finished, the generator returns the offset up to which the log is compacted, or null
+   * if the pass was abandoned.
    */
   clean(range: CleaningRange, nowMs: number): CleaningPass {
     const removals = this.#durability.removalCount;
@@ -503,9 +503,8 @@ export class PartitionLog implements FailureListener {
       lastRecordOf: (producerId) => this.#producers.state.lastRecordOf(producerId),
       createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
-        // Evict the compacted range from the tail cache. Compaction may have removed aborted transactions from the
-        // transaction index, and read_committed consumers would then receive the cached records of those transactions
-        // as if they were committed.
+        // Evict the compacted range from the tail cache. The cache may still hold aborted records that compaction has
+        // removed from the transaction index, and read_committed consumers would see them as committed.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#lifecycle.replace(cleaned, sources);
       },
@@ -514,7 +513,7 @@ export class PartitionLog implements FailureListener {
     return compactLog(log, range);
   }
 
-  /** Makes all records durable with as few syncs as possible. Call it only before the log is closed. */
+  /** Syncs all records with as few disk syncs as possible, in preparation for closing the log. */
   async syncRecords(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     if (this.#durability.hasOnlyUnsyncedAppends) await this.#durability.syncAppends();
@@ -522,9 +521,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Closes the log with as few disk syncs as possible. The records are always synced. Returns true if the indexes, the
-   * producer snapshot and the leader epochs were left unsynced, in which case the next start must recover the log.
-   * Otherwise it behaves like `close` and returns false.
+   * A faster `close` for slow disks, which syncs only the active segment's `.log` file if that covers all unsynced
+   * records. Returns true in that case: the indexes and other rebuildable files are unsynced, so the next start must
+   * recover the log. Otherwise calls `close` and returns false.
    */
   closeWithRecordsSynced(): boolean {
     if (this.#isClosed || this.failure !== null || !this.#durability.hasOnlyUnsyncedAppends) {
@@ -543,7 +542,10 @@ export class PartitionLog implements FailureListener {
     this.#directory.completeBeforeClose(this.#logEndOffset);
   }
 
-  /** Performs the syncs of `close` asynchronously. If nothing is appended afterwards, `close` does not block. */
+  /**
+   * Prepares for `close` by syncing the log's files in the background. If nothing is appended afterwards, `close` does
+   * not block.
+   */
   async settle(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     this.#writeFinalFiles();
@@ -573,9 +575,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Takes over the in-memory producer state of `former`, the PartitionLog that used these files before their directory
-   * was renamed. Loading a producer snapshot is not enough: a snapshot holds only each producer's last batch, and the
-   * leader must also recognize retries of earlier batches.
+   * Takes over the in-memory producer state of `former`, which held this same log before its directory was renamed. A
+   * producer snapshot would not be enough: it holds only each producer's last batch, but retries of earlier batches
+   * must be recognized too.
    */
   adoptProducers(former: PartitionLog): void {
     assert(

@@ -10,8 +10,8 @@ const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
 
 /**
- * Returns a record value whose batch fills exactly one disk page, so that a power loss can put a whole old batch back
- * in place of a new one.
+ * Returns a record value whose batch fills exactly one disk page. A power loss keeps or reverts whole pages, so it can
+ * then restore an old batch intact.
  */
 function pageOf(name: string): string {
   const overheadBytes = batchOf(['.'.repeat(4000)]).length - 4000;
@@ -55,7 +55,7 @@ describe.each([
   { stop: 'with no earlier restart', isKilled: false },
   { stop: 'after an earlier kill and restart', isKilled: true },
 ])('a power loss $stop', ({ isKilled }) => {
-  test('a truncated batch never reappears before the batches that replaced it', () => {
+  test('recovery never returns a truncated batch followed by batches written after the truncation', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
       let log = open();
@@ -82,18 +82,21 @@ describe.each([
     }
   });
 
-  test.each([1, 2, 3])('segments removed by a truncation at offset %i never reappear after a gap', (cut) => {
-    for (const seed of seeds) {
-      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
-      let log = open();
-      write(log, 'old', 6);
-      log.flush();
-      log.truncateTo(cut);
-      if (isKilled) log = killed(log, cut);
-      write(log, 'new', seed % 4, 1);
-      expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
-    }
-  });
+  test.each([1, 2, 3])(
+    'after a truncation at offset %i, recovery never leaves a gap in front of restored old segments',
+    (cut) => {
+      for (const seed of seeds) {
+        const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+        let log = open();
+        write(log, 'old', 6);
+        log.flush();
+        log.truncateTo(cut);
+        if (isKilled) log = killed(log, cut);
+        write(log, 'new', seed % 4, 1);
+        expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
+      }
+    },
+  );
 });
 
 test('records truncated by recovery do not reappear after a second power loss', () => {
@@ -128,7 +131,7 @@ test('recovery keeps offset gaps replicated from the leader, and the records aft
   expect(offsetsOf(open())).toEqual([0, 1, 7, 8, 20]);
 });
 
-test('recovery does not mistake compaction gaps in an unflushed segment for lost batches', () => {
+test('recovery keeps the later segments when an unflushed segment ends early because of compaction', () => {
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
@@ -138,7 +141,7 @@ test('recovery does not mistake compaction gaps in an unflushed segment for lost
   expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
-test('a flush removes the marker files for unsynced rolls and truncations', () => {
+test('a flush removes the marker files that record unsynced segment rolls and truncations', () => {
   const { world, open, write } = machine(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);

@@ -18,7 +18,10 @@ import type { ProducerState } from './producer-state.ts';
 export type ProducerChanges = {
   readonly appends: readonly ProducerAppendValidator[];
   readonly completed: readonly CompletedTransaction[];
-  /** The producers that wrote a transactional batch or marker. Their verification state can be cleared. */
+  /**
+   * The ids of the producers that wrote a transactional batch or marker in this append. Their pending transaction
+   * verifications (KIP-890) are no longer needed.
+   */
   readonly verified: readonly number[];
   /** The original batch if this append is a retry, in which case nothing must be written. */
   readonly duplicate: BatchMetadata | null;

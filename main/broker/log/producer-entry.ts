@@ -63,9 +63,9 @@ export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): Ba
 }
 
 /**
- * A transaction verification that is waiting for the coordinator. `lowestSequence` is the lowest sequence number of the
- * batches that are waiting. A batch with a higher sequence number is rejected, so that it cannot be appended before
- * those batches.
+ * A pending check with the transaction coordinator that this partition is in a producer's transaction (KIP-890).
+ * `lowestSequence` is the lowest sequence number among the batches that wait for the check. That batch must be appended
+ * first, so higher numbers are rejected.
  */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
@@ -176,8 +176,8 @@ export class ProducerAppendValidator {
     const { producerId, producerEpoch: known, currentTxnFirstOffset } = this.updated;
     const isStrict = transactionVersion >= 2;
     if (isStrict ? producerEpoch > known : producerEpoch >= known) return;
-    // Allow a retried transaction marker. A marker counts as a retry if its producer epoch is already the current one,
-    // and either no transaction is open or the epoch has reached its maximum.
+    // Transaction version 2 requires a marker to bump the epoch, with two exceptions: a retried marker, whose
+    // transaction has already ended, and an epoch that is already at its maximum.
     const isRepeated = producerEpoch === known && (currentTxnFirstOffset < 0 || producerEpoch === producerEpochMax);
     if ((isStrict && isRepeated) || this.#options.origin === 'replication') return;
     throw new LogError(

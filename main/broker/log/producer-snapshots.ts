@@ -72,9 +72,9 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Deletes the snapshots outside (logStartOffset, logEndOffset]. Then loads the newest remaining snapshot, unless the
-   * in-memory producer state is already at the log end offset. The caller must afterwards replay the log from
-   * `mapEndOffset`.
+   * Resets the producer state after a truncation or at startup. Deletes the snapshots outside (logStartOffset,
+   * logEndOffset] and loads the newest remaining one. Nothing is loaded if the state is already at the log end offset.
+   * The caller must then replay the log from `mapEndOffset`.
    */
   truncateAndReload(logStartOffset: number, logEndOffset: number, nowMs: number): void {
     for (const offset of this.#offsets) {
@@ -102,8 +102,8 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Deletes the snapshots whose offset is not the base offset of a segment. The newest snapshot is kept if it is beyond
-   * the last segment's base offset.
+   * Deletes the snapshots that are not at a segment's base offset. The newest snapshot is kept if it lies in the active
+   * segment, as the one from a clean shutdown does.
    */
   removeStray(segmentBaseOffsets: readonly number[]): void {
     const bases = new Set(segmentBaseOffsets);

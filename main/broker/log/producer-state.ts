@@ -44,7 +44,10 @@ export class ProducerState {
     return [...this.#producers.values()];
   }
 
-  /** Identifies the producer's last batch, which compaction must keep. Null if the producer is unknown. */
+  /**
+   * Returns a producer's epoch and last data offset, from which compaction identifies the batch that it must keep.
+   * Returns null if the producer is unknown.
+   */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null {
     const entry = this.#producers.get(producerId);
     if (entry === undefined) return null;
@@ -173,8 +176,8 @@ export class ProducerState {
   }
 
   /**
-   * Drops the verification state once a transactional batch or marker is written. The producer's entry then shows
-   * whether a transaction is open.
+   * Forgets a producer's pending transaction verification. Called once a transactional batch or marker is written,
+   * since the producer's entry then shows whether its transaction is open.
    */
   clearVerification(producerId: number): void {
     this.#verifications = deleteFromSparseMap(this.#verifications, producerId);

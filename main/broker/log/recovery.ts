@@ -1,13 +1,14 @@
 // Loads a partition's files after a clean or unclean shutdown, like Kafka's LogLoader. Recovery completes or undoes an
 // interrupted compaction, rebuilds indexes, truncates after the last valid batch and rebuilds the producer state.
 //
-// The recovered log must be a prefix of a log that this replica really had. A follower fetches missing records at the
+// The recovered log must be a prefix of a log that this replica really had. A follower can fetch missing records at the
 // end of its log again. A hole or a stale batch in the middle, however, would never be repaired, because the follower
 // compares only its last epoch and end offset with the leader. Recovery therefore stops at the first invalid batch and
 // drops all later segments, even intact ones.
 //
-// Segments below the recovery point were synced and are not validated. Above the recovery point, the leader epochs are
-// rebuilt from the batches, because leader-epoch-checkpoint and the batches reach the disk independently.
+// Segments below the recovery point were synced, so they are read only to repair a missing index or similar damage.
+// Above the recovery point, the leader epochs are rebuilt from the batches, because leader-epoch-checkpoint and the
+// batches reach the disk independently.
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -94,7 +95,10 @@ class Recovery {
   #snapshots: readonly number[] = [];
   #truncatedBytes = 0;
   #wasDamaged = false;
-  /** The producer state at the log end, if recovering the active segment produced it. */
+  /**
+   * The producer state at the log end offset, if it was built while recovering the active segment. Null if it must
+   * still be rebuilt.
+   */
   #producers: ProducerSnapshots | null = null;
 
   constructor(options: RecoveryOptions, found: PreloadedLogState) {
@@ -108,8 +112,8 @@ class Recovery {
     const { hadCleanShutdown, logStartOffset } = this.#options;
     const { epochs } = this.#found;
     const checkpointed = epochs.entries.slice();
-    // Discard the leader epochs that recovery must rebuild before loading the segments, because loading already
-    // recovers any segment that has no index.
+    // This must precede `#loadSegments`, which recovers segments with a missing index and must not check their batches
+    // against stale epochs.
     this.#forgetUncertainEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
@@ -141,8 +145,8 @@ class Recovery {
   }
 
   /**
-   * Updates the marker files for unsynced changes after recovery. Removes the markers of rolled segments that are now
-   * synced or deleted, and creates the truncation marker if recovery truncated the log.
+   * Brings the marker files (see UnsyncedChangeMarkers) up to date after recovery. Removes the markers of segment rolls
+   * that are synced or were undone, and marks a truncation made by recovery as unsynced.
    */
   #settleMarks(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
@@ -188,8 +192,8 @@ class Recovery {
     }
     return names.filter((name) => {
       if (!name.endsWith(swapSuffix)) return false;
-      // A `.swap` file whose offset is at or after that of the first `.cleaned` file belongs to an unfinished
-      // operation, such as a segment split by Kafka.
+      // Files are renamed from `.cleaned` to `.swap`, highest offset first. If a `.cleaned` file remains at or below
+      // this file's offset, the renaming was interrupted, so this `.swap` file must be discarded.
       const isFinished = (parseFileNameOffset(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
@@ -238,10 +242,11 @@ class Recovery {
       if (name !== stem + logSuffix) continue;
       const segment = new Segment({ environment, directory, baseOffset, config, names });
       const isIndexed = names.has(stem + offsetIndexSuffix);
-      // As in Kafka, a missing time index is recreated empty, while a missing offset index causes both to be rebuilt.
+      // As in Kafka, recreate a missing time index as an empty file. Only a missing offset index causes the indexes to
+      // be rebuilt.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
-      // After an unclean shutdown, do not rebuild a missing index of the last segment here, because that segment is
-      // recovered later anyway. A new log may simply not have created its index files before the crash.
+      // After an unclean shutdown, the last segment is recovered later anyway, so do not rebuild its missing index
+      // here. Nor is the missing index reported as a repair, because a new log creates its index files after a delay.
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
       if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) {
         this.#findings.push(`rebuilt the indexes of segment ${stem}`);
@@ -252,9 +257,9 @@ class Recovery {
   }
 
   /**
-   * After an unclean shutdown, discards the leader epochs at or above the recovery point, so that they are rebuilt from
-   * the batches. leader-epoch-checkpoint may have reached the disk even though the truncation and the batches that it
-   * describes did not. With wrong epochs, a diverged log would appear to match its leader's.
+   * After an unclean shutdown, discards the leader epochs that start at or above the recovery point, so that recovery
+   * rebuilds them from the batches. leader-epoch-checkpoint may describe batches that never reached the disk. With such
+   * epochs, a diverged log would appear to match the leader's.
    */
   #forgetUncertainEpochs(): void {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
@@ -263,8 +268,8 @@ class Recovery {
   }
 
   /**
-   * Recovers the segments from the recovery point on, oldest first. At the first segment that is truncated or has lost
-   * its end, all later segments are deleted, because keeping them would leave a hole in the log.
+   * Recovers the segments from the recovery point on, oldest first. If a segment turns out to have lost batches, all
+   * later segments are deleted, because keeping them would leave a hole in the log.
    */
   #recoverUnflushed(checkpointed: readonly EpochEntry[]): void {
     const { recoveryPoint } = this.#options;
@@ -288,8 +293,9 @@ class Recovery {
   }
 
   /**
-   * Whether `segment` lost its last batches in a power loss. An offset gap before `next` is not proof of a loss,
-   * because compaction also leaves gaps. The marker files of unsynced segment rolls distinguish the two cases.
+   * Whether `segment` lost its last batches in a power loss. An offset gap before `next` is no proof, because
+   * compaction also leaves gaps. Instead, each segment roll leaves a marker file with the segment's end offset until
+   * the segment is synced.
    */
   #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
     if (next === undefined) return false;
@@ -299,10 +305,10 @@ class Recovery {
   /**
    * Returns the index of the first segment that recovery must read.
    *
-   * If the machine has not lost power, recovery can skip a rolled segment that meets two conditions: a producer
-   * snapshot exists at its end offset, and its last batch matches leader-epoch-checkpoint. The snapshot proves that the
-   * segment's indexes are complete, because a roll writes the indexes first and recovery deletes the snapshot before
-   * changing them.
+   * If the machine has not lost power, a rolled segment can be skipped when both of these hold:
+   * - A producer snapshot exists at its end offset. This proves that its indexes are complete, because a roll writes
+   *   the snapshot after the indexes, and recovery deletes the snapshot before it changes them.
+   * - Its last batch agrees with leader-epoch-checkpoint.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -381,8 +387,8 @@ class Recovery {
   }
 
   /**
-   * Returns the log end offset, or null if there are no segments. If all segments end before the log start offset, they
-   * are deleted and the result is null too.
+   * Returns the log end offset, or null if the log has no segments. Segments that all end before the log start offset
+   * are deleted first.
    */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;
@@ -478,8 +484,8 @@ function replayProducers(segment: Segment, producers: ProducerSnapshots, logEndO
       return true;
     });
   } catch (error) {
-    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Such a batch can be present
-    // because recovery validates nothing after a clean shutdown.
+    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Recovery does not remove
+    // such a batch if it lies in a part of the log that was synced.
     if (!(error instanceof RecordsError)) throw error;
   }
 }
