@@ -1,6 +1,7 @@
-// Converts between Kafka's raft requests and responses and the quorum's internal messages. A request that does not name
-// exactly the metadata partition of this cluster is rejected here with Kafka's error, before it reaches the quorum. No
-// I/O.
+// Converts between Kafka's raft messages and the quorum's internal messages. No I/O.
+//
+// A request must be for this cluster and name only the metadata partition. Any other request is rejected here with
+// Kafka's error code.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -37,7 +38,7 @@ export type RaftMessageContext = {
   readonly clusterId: string;
   readonly directoryId: string;
   readonly listenerName: string;
-  /** This node's own entry, or null if its endpoint is unknown. */
+  /** This node's voter entry, or null if its address is unknown. */
   readonly self: Voter | null;
   readonly voterOf: (id: number) => Voter | null;
   /** Receives the leader endpoints that other nodes report. */

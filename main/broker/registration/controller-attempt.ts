@@ -1,5 +1,7 @@
-// A single attempt to send a request to the active controller. The outcome is a response, a request that was certainly
-// not applied (`not-sent`), or one that may have been applied (`unknown`).
+// A single attempt to send a request to the active controller. It has three outcomes:
+// - `answered`: the controller responded.
+// - `not-sent`: the request was certainly not applied.
+// - `unknown`: the request may have been applied.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -52,8 +54,8 @@ export function attemptControllerRequest<Q, P>(
   );
   const giveUp = (): Outcome<P> => {
     const known = outcomeWithoutResponse();
-    // Close the connection, so that the abandoned request cannot be sent later and its late response cannot be mistaken
-    // for the response to the next request.
+    // Close the connection, so that the abandoned request cannot be sent later. A late response could otherwise also be
+    // mistaken for the response to the next request.
     lane.close(leaderId);
     return known;
   };
@@ -61,8 +63,8 @@ export function attemptControllerRequest<Q, P>(
 }
 
 /**
- * Waits for the outcome, but gives up once another controller is active. A frozen or partitioned controller would never
- * respond.
+ * Waits for the outcome of a request, but gives up `formerLeaderTimeoutMs` after a new controller is elected. The old
+ * controller may be frozen or unreachable, and would then never respond.
  */
 function untilControllerChanges<P>(
   { clock, activeController }: ControllerAttemptOptions,

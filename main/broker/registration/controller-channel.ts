@@ -1,8 +1,9 @@
-// The broker's only channel to the active controller. It finds the controller through raft, and retries until the
-// caller's deadline while there is none or leadership is changing.
+// The broker's channel to the active controller. It finds the controller through raft. While no controller is
+// available, it retries until the caller's deadline.
 //
-// A request that may already have been applied is retried only if it is idempotent in both its effect and its response.
-// Otherwise a client could get TOPIC_ALREADY_EXISTS for the topic that it has just created.
+// A request that may already have been applied is retried only if repeating it gives the same result and response.
+// Repeating CreateTopics, for example, would return TOPIC_ALREADY_EXISTS for the topic that the client has just
+// created.
 
 import { addressToBytes } from '../../core/ip-address.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -24,15 +25,18 @@ export type ControllerForwardOptions = {
   /** The API name of the client's request, for error messages. */
   readonly apiName: string;
   /**
-   * The time limit for getting the request sent to a controller. Once the request is sent, the channel waits for the
-   * response even past this limit.
+   * The time limit for finding a controller and sending the request. Once the request is sent, the channel waits for
+   * the response even past this limit.
    */
   readonly timeoutMs: number;
   /** Whether applying the request twice gives the same response as applying it once. */
   readonly isRepeatable: boolean;
 };
 
-/** No controller responded in time. The message states whether the request may have been applied. */
+/**
+ * No controller responded in time, or the controller rejected a forwarded request's Envelope. After a timeout, the
+ * message states whether the request may have been applied.
+ */
 export class ControllerUnavailableError extends Error {
   override readonly name = 'ControllerUnavailableError';
 }
@@ -53,8 +57,8 @@ export type ControllerChannelOptions = ControllerAttemptOptions & {
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
   readonly responseTimeoutMs: number;
   /**
-   * How long to wait for a response from a controller that has lost leadership. The former controller can still
-   * respond, because it learns whether a pending request was applied once it follows the new leader.
+   * How long to keep waiting for a response after the controller has lost leadership. The wait is worthwhile, because
+   * the former controller learns from the new leader's log whether the request was applied, and then responds.
    */
   readonly formerLeaderTimeoutMs: number;
   readonly retryBackoffMs?: number;
@@ -65,9 +69,8 @@ const principalVersion = 0;
 /** The maximum number of concurrent forwarded requests. Each client connection has at most one in flight. */
 const clientLanesMax = 16;
 /**
- * The maximum number of concurrent requests that the broker itself sends to the controller. The limit leaves room for
- * one request of each kind: heartbeats, ISR changes, directory assignments, producer ids, registrations and topic
- * creation.
+ * The maximum number of concurrent requests that the broker sends on its own behalf, such as heartbeats and ISR
+ * changes. The limit exceeds the number of request types, so that they do not block each other.
  */
 const brokerLanesMax = 16;
 

@@ -1,5 +1,5 @@
-// Registers this node's controller endpoint with the cluster (KIP-919). It is driven by metadata updates, and sends a
-// request whenever the image has no registration for this incarnation.
+// Registers this node's controller endpoint with the cluster (KIP-919). After each metadata update, it sends a
+// registration if the image has none for this run of the process.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { controllerRegistrationApi } from '../../wire/protocol/messages/controller-registration.ts';
@@ -44,7 +44,7 @@ export function createControllerRegistrationPublisher(
   return {
     name: 'controller registration',
     onUpdate(_delta, image) {
-      // The cluster is not bootstrapped until metadata.version has been written.
+      // Do not register before the cluster is bootstrapped, which is when metadata.version is written.
       if (image.features.metadataVersion === null) return;
       isRegistered = image.cluster.controllers.get(nodeId)?.incarnationId === incarnationId;
       if (!isRegistered) void register();

@@ -37,8 +37,8 @@ const requestTimeoutMs = 10_000;
 export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   readonly #options: DirectoryAssignmentSenderOptions;
   /**
-   * The latest directory assignment of each replica that has not been sent to the controller yet. The map has at most
-   * one entry per replica.
+   * The directory assignments that are waiting to be sent to the controller. Only the latest one for each replica is
+   * kept.
    */
   readonly #waiting = new Map<string, Assignment>();
   #isSending = false;
@@ -93,8 +93,8 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   }
 
   /**
-   * Takes the next batch, skipping assignments that the metadata already has and replicas that this broker no longer
-   * hosts.
+   * Takes the next batch from the queue. An assignment that the metadata already shows is completed without being sent.
+   * An assignment for a replica that this broker no longer hosts is dropped.
    */
   #takeDue(): Assignment[] {
     const { image, nodeId } = this.#options;

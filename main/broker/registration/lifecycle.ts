@@ -33,8 +33,8 @@ export type BrokerLifecycleOptions = {
   /** The broker epoch at the last clean shutdown, or -1 if the last shutdown was not clean. */
   readonly previousBrokerEpoch: number;
   /**
-   * The value of `broker.heartbeat.interval.ms`. Likewise, `sessionTimeoutMs` is `broker.session.timeout.ms`, and
-   * `registrationTimeoutMs` is `initial.broker.registration.timeout.ms`.
+   * `broker.heartbeat.interval.ms`. The next two fields are `broker.session.timeout.ms` and
+   * `initial.broker.registration.timeout.ms`.
    */
   readonly heartbeatIntervalMs: number;
   readonly sessionTimeoutMs: number;
@@ -132,14 +132,17 @@ export class BrokerLifecycle {
     this.#heartbeatNow();
   }
 
-  /** Sends a heartbeat immediately to notify the controller that the set of cordoned log directories has changed. */
+  /**
+   * Sends a heartbeat immediately to report a change in the cordoned log directories. Does nothing until the broker has
+   * caught up with the metadata log.
+   */
   cordonedChanged(): void {
     if (this.#isCaughtUp) this.#heartbeatNow();
   }
 
   /**
-   * Call after applying metadata. A fenced broker that has caught up sends a heartbeat immediately instead of waiting
-   * for the next interval.
+   * Call this method after applying metadata. If the broker is fenced and has caught up, it sends a heartbeat
+   * immediately, so that it is unfenced sooner.
    */
   metadataApplied(): void {
     const waits = this.#phase === 'fenced' && (!this.#isCaughtUp || this.#isReadyToUnfence);
@@ -147,7 +150,6 @@ export class BrokerLifecycle {
     if (waits && epoch !== null && this.#options.metadataOffset() >= epoch) this.#heartbeatNow();
   }
 
-  /** Stops sending heartbeats. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
@@ -202,8 +204,8 @@ export class BrokerLifecycle {
       return;
     }
     const why = response === null ? 'no controller responded' : errorName(response.errorCode);
-    // Retry if the previous incarnation's session has not expired yet, no controller is available, or the controller is
-    // overloaded.
+    // Retry if no controller responded, if the request timed out on the controller, or if the session of this broker's
+    // previous run has not expired yet.
     const canRetry = response === null || retriableRegistrationErrors.has(response.errorCode);
     if (!canRetry || clock.monotonicMs() >= this.#registrationDeadlineMs) {
       this.#options.onFailure(`broker ${nodeId} could not register: ${why}`);
@@ -233,8 +235,8 @@ export class BrokerLifecycle {
       // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // Time out after half the broker session (but no sooner than one heartbeat interval), which leaves time for another
-    // heartbeat before the session expires.
+    // Give up after half the session timeout, so that another heartbeat can be sent before the session expires. Wait
+    // for at least one heartbeat interval.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);
@@ -249,7 +251,10 @@ export class BrokerLifecycle {
     this.#schedule(this.#nextHeartbeatMs(response), () => this.#heartbeatNow());
   }
 
-  /** Heartbeats are more frequent while the broker waits for unfencing or shutdown, and after a failed attempt. */
+  /**
+   * Returns the time of the next heartbeat. It is sent sooner after a failed attempt, and while the broker is waiting
+   * to be unfenced or to shut down.
+   */
   #nextHeartbeatMs(response: BrokerHeartbeatResponse | null): number {
     const { clock, heartbeatIntervalMs } = this.#options;
     const nowMs = clock.monotonicMs();
@@ -258,7 +263,10 @@ export class BrokerLifecycle {
     return nextAlignedTickMs(nowMs, heartbeatIntervalMs);
   }
 
-  /** Handles a heartbeat response. Returns false if this registration should send no more heartbeats. */
+  /**
+   * Handles a heartbeat response. Returns false if heartbeats must stop, because the broker must register again or may
+   * now shut down.
+   */
   #handleHeartbeatResponse(response: BrokerHeartbeatResponse): boolean {
     const { clock, registrationTimeoutMs } = this.#options;
     if (

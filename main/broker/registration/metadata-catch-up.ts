@@ -1,6 +1,5 @@
-// Waits until this node has read all metadata that is known to be committed. A broker must act only on the current
-// state. Acting on historical records would make it create, truncate and delete logs for leadership changes that were
-// superseded long ago.
+// Waits until this node has read all metadata that is known to be committed. A starting broker must not act on older
+// metadata. It would create, truncate and delete logs for leadership changes that were superseded long ago.
 
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';
@@ -37,7 +36,7 @@ export class MetadataCatchUpListener<R> implements RaftListener<R> {
 
   check(): void {
     const highWatermark = this.#highWatermark();
-    // A high watermark of 0 means that a new cluster has not even committed its first leader change record.
+    // Keep waiting while the high watermark is 0, which means that a new cluster has not committed anything yet.
     if (highWatermark !== null && highWatermark > 0 && this.#loader.lastOffset + 1 >= highWatermark) this.#resolve();
   }
 }

@@ -45,7 +45,8 @@ export type RaftTransportOptions = Pick<NodeConnectionsOptions, 'connectTimeoutM
 
 export function createRaftTransport({ runtime, nodeId, ...shared }: RaftTransportOptions): NetworkRaftTransport {
   const { clock, network, random } = runtime;
-  // Raft passes the destination with every request, because voters can be added, removed or moved.
+  // The latest address of each node. Raft supplies it with every request, because voters can be added, removed or
+  // moved.
   const addresses = new Map<number, Voter>();
   const endpointOf = (id: number): Voter | null => addresses.get(id) ?? null;
   const open = (purpose: string): NodeConnections =>

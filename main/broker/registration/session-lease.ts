@@ -1,7 +1,8 @@
-// A lease that limits how long a broker may assume that it still leads its partitions. The lease ends one session
-// timeout after the broker sent its last acknowledged heartbeat, which is the earliest time at which the controller can
-// fence the broker. A broker that was frozen or cut off from the network therefore stops trusting its leadership even
-// before it learns of new leaders.
+// A lease that limits how long a broker may assume that it still leads its partitions.
+//
+// The lease ends one session timeout after the last acknowledged heartbeat was sent. The controller cannot expire the
+// broker's session before that time. A broker that was frozen or cut off from the network therefore stops trusting its
+// leadership even before it learns of new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
 
@@ -10,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * When an expired lease is renewed, it stays invalid until this time, one session timeout later. The delay is needed
-   * because heartbeat responses may arrive before the metadata that names the new partition leaders.
+   * The end of the waiting period after an expired lease is renewed, which lasts one session timeout. Leadership may
+   * have moved while the lease was expired, and that metadata can arrive later than the heartbeat response.
    */
   #invalidUntilMs = 0;
 

@@ -30,7 +30,9 @@ export type IsrChangeProposer = {
 
 export type AlterPartitionItem = {
   readonly partition: IsrChangeProposer;
-  /** The pending ISR state. The response is ignored if the partition has replaced this state in the meantime. */
+  /**
+   * The proposed ISR change. The controller's response is ignored if the partition no longer has this proposal pending.
+   */
   readonly proposal: IsrState;
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number;
@@ -81,8 +83,7 @@ export class AlterPartitionSender {
 
   submit(item: AlterPartitionItem): void {
     this.pending.set(item.partition, item);
-    // Defer the send, so that the ISR changes of all partitions that change in the current event-loop callback share
-    // one request.
+    // Defer the send, so that ISR changes from the same event-loop iteration share one request.
     if (!this.isInFlight && this.timer === null && !this.isClosed) this.arm(null);
   }
 
@@ -102,7 +103,7 @@ export class AlterPartitionSender {
     this.timer = delayMs === null ? this.clock.soon(start) : this.clock.at(this.clock.monotonicMs() + delayMs, start);
   }
 
-  /** Sends one request and applies its response. A failed request is retried, not thrown. */
+  /** Sends one request and applies its response. If the request fails, schedules a retry instead of throwing. */
   private async send(): Promise<void> {
     const items = [...this.pending.values()].slice(0, perRequestMax);
     for (const { partition } of items) this.pending.delete(partition);

@@ -1,6 +1,5 @@
-// The leader's side of a Produce request: appends to each partition, then, for acks=all, waits until each partition's
-// high watermark has passed the appended records. A request that must wait gets one promise for all its partitions. A
-// request that need not wait completes synchronously.
+// The leader's side of a Produce request. It appends to each partition and, for acks=all, waits until each high
+// watermark has passed the appended records. A request that need not wait completes synchronously, without a promise.
 //
 // A timeout or a leader change fails the request but does not remove the appended records. The records may still be
 // committed, so these errors mean that the outcome is unknown.

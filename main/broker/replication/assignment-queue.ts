@@ -2,15 +2,18 @@
 // partitions mean thousands of files, and creating them at once would stall clients, followers and the controller for a
 // second.
 //
-// Until its change is applied, a partition keeps its previous state on this broker, and a new partition is unknown to
-// it. The delay is safe, because it is indistinguishable from a broker that lags behind the metadata log. If a
-// partition changes several times while queued, only the latest change is applied.
+// A partition keeps its previous state on this broker until its change is applied. That is safe, because it looks like
+// any broker that lags behind the metadata log. If a partition changes several times while queued, only the latest
+// change is applied.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
-/** The number of partition changes applied between two checks of the clock. Each change creates up to six files. */
+/**
+ * The number of partition changes in one chunk. The queue can yield to the event loop only between chunks, and each
+ * change creates up to six files.
+ */
 export const changesPerChunk = 4;
 /** The maximum number of changes applied in one event-loop iteration. */
 export const changesPerIteration = 48;
@@ -20,8 +23,8 @@ export type ReplicaAssignmentQueueOptions = {
   /** Applies one chunk. The second argument is true if more chunks follow. */
   readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
   /**
-   * Whether a topic's changes must be applied synchronously instead of being queued. True for internal topics, whose
-   * partitions a coordinator reads while handling the same metadata update.
+   * Whether a topic's changes must bypass the queue. True for internal topics, because a coordinator needs their
+   * partitions as soon as it sees the metadata update.
    */
   readonly isUrgent: (topic: string) => boolean;
 };
@@ -42,7 +45,6 @@ export class ReplicaAssignmentQueue {
     this.#options = options;
   }
 
-  /** Whether the queue is empty. */
   get isDone(): boolean {
     return this.#removed.size + this.#changed.size === 0;
   }
@@ -92,7 +94,9 @@ export class ReplicaAssignmentQueue {
     while (!this.isDone) yield this.#applyPart();
   }
 
-  /** Apply removals first, because a new topic may reuse the name, and so the directories, of a deleted one. */
+  /**
+   * Applies one chunk. Removals come first, because a new topic may reuse the name and directories of a deleted one.
+   */
   #applyPart(): void {
     const removed = takeFrom(this.#removed, changesPerChunk);
     const changed = takeFrom(this.#changed, changesPerChunk - removed.length);

@@ -1,5 +1,5 @@
-// The queue of appends waiting for a partition's high watermark. Appends arrive in offset order, so a new high
-// watermark releases a prefix of the queue without a search.
+// The queue of appends that are waiting for a partition's high watermark. New records are appended in offset order, so
+// waiters are released from the front of the queue without a search.
 
 /** One partition of an acks=all request, waiting for the high watermark. */
 export type HighWatermarkWaiter = {
@@ -11,8 +11,8 @@ export type HighWatermarkWaiter = {
 };
 
 /**
- * The number of consumed slots at the front of the queue's array at which the array is compacted, provided that they
- * also make up half of the array.
+ * Removed waiters leave empty slots at the front of the array. The array is compacted once at least this many slots,
+ * and at least half of all slots, are empty.
  */
 const consumedSlotsToCompactMin = 1024;
 
@@ -29,7 +29,10 @@ export class HighWatermarkWaitQueue {
     this.waits.push(wait);
   }
 
-  /** Completes, with `errorCode`, the waiters whose required offset is at most `highWatermark`. */
+  /**
+   * Completes the waiters at the front of the queue whose offset the high watermark has reached. Each receives
+   * `errorCode`, which is normally NONE.
+   */
   release(highWatermark: number, errorCode: number): void {
     for (;;) {
       const first = this.waits[this.head];

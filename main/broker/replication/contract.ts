@@ -28,7 +28,7 @@ export type ReplicationConfig = {
   readonly isRackAwareReads: boolean;
 };
 
-/** The metadata of a partition that has a replica on this broker. `leader` is -1 if there is none. */
+/** The metadata of a partition that has a replica on this broker. `leader` is -1 if the partition has no leader. */
 export type PartitionAssignment = {
   readonly topic: string;
   readonly topicId: TopicId;
@@ -38,7 +38,10 @@ export type PartitionAssignment = {
   readonly partitionEpoch: number;
   readonly replicas: readonly BrokerId[];
   readonly inSyncReplicas: readonly BrokerId[];
-  /** The id of the log directory assigned to this broker's replica. Absent or a reserved id if none is assigned. */
+  /**
+   * The id of the log directory assigned to this broker's replica. If none is assigned, it is absent or one of the
+   * reserved ids of KIP-858.
+   */
   readonly directoryId?: string;
 };
 
@@ -138,15 +141,12 @@ export type PartitionHost = {
   onHighWatermark(topic: string, partition: PartitionId, listener: (highWatermark: Offset) => void): () => void;
 };
 
-/**
- * A replication quota (KIP-73), which limits the traffic of throttled replicas while they are out of sync. The broker
- * implements it from its settings.
- */
+/** A replication quota (KIP-73), which limits the traffic of throttled replicas while they are out of sync. */
 export type ReplicationThrottle = {
   /** Whether the replica is listed as throttled and is out of sync. */
   isThrottled(topic: string, partition: number, replicaId: number): boolean;
   record(bytes: number): void;
-  /** The time until the quota allows more traffic, or 0 if it does now. */
+  /** The milliseconds until the quota allows more traffic, or 0 if no wait is needed. */
   waitMs(): number;
 };
 

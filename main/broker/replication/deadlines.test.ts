@@ -11,7 +11,7 @@ function setUp(): { world: SimulatedWorld; queue: DeadlineQueue; fired: string[]
 }
 
 describe('DeadlineQueue', () => {
-  test('actions run at their deadline, never early, at most a tick late', async () => {
+  test('an action never runs before its deadline, and at most one tick after it', async () => {
     const { world, queue, fired, note } = setUp();
     queue.schedule(1000, note('c'));
     queue.schedule(12, note('a'));

@@ -1,5 +1,5 @@
-// Schedules many deadlines with a single timer. Deadlines in the same tick share a bucket. Cancelling takes constant
-// time, because most deadlines are cancelled long before they expire.
+// Schedules many deadlines with a single timer. Deadlines are rounded up to 5 ms ticks, and those in the same tick
+// share a bucket. Most deadlines are cancelled before they expire, so cancelling is designed to take constant time.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
@@ -17,7 +17,10 @@ export class DeadlineQueue {
   private readonly clock: Clock;
   /** The head of each tick's linked list of deadlines. */
   private readonly buckets = new Map<number, Deadline>();
-  /** A min-heap of ticks. Ticks whose bucket was emptied stay in it and are skipped when they reach the top. */
+  /**
+   * A min-heap of the ticks that have deadlines. Cancelling does not update the heap, so a tick without a bucket is
+   * skipped when it reaches the top.
+   */
   private readonly ticks: number[] = [];
   private timer: Timer | null = null;
   private armedTick = Infinity;

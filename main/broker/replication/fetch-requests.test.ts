@@ -211,7 +211,7 @@ describe('a consumer fetch', () => {
 });
 
 describe('idle follower fetches', () => {
-  test('complete at the same time, and no later than their maxWaitMs', async () => {
+  test('from different followers complete together, within their maxWaitMs', async () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic();
     const respondedMs: number[] = [];
@@ -277,7 +277,7 @@ describe('a fetch session', () => {
     expect(rows(next)).toMatchObject([{ partitionIndex: 0, logStartOffset: 0 }]);
   });
 
-  test('rotates its partitions when maxBytes cannot fit them all', async () => {
+  test('takes its partitions in turn when a response cannot fit them all within maxBytes', async () => {
     const cluster = await oneNode(2);
     for (const index of [0, 1])
       await cluster.world.settle(cluster.produce(1, [`p${index}`.padEnd(500, 'x')], { index }));
@@ -323,7 +323,7 @@ describe('a fetch session', () => {
     expect(rows(second)).toMatchObject([{ errorCode: 0 }]);
   });
 
-  test('is evicted for a new one after two idle minutes', async () => {
+  test('is evicted to make room for a new session after being idle for two minutes', async () => {
     const cluster = new ReplicaCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
@@ -332,7 +332,7 @@ describe('a fetch session', () => {
   });
 });
 
-describe('an unauthorized topic', () => {
+describe('a fetch with an unauthorized topic', () => {
   const secret = 'secret';
   const secretId = toTopicId('c2VjcmV0LXNlY3JldC1zZQ');
   const refuses = (topicId: string): boolean => topicId === secretId;
@@ -360,14 +360,14 @@ describe('an unauthorized topic', () => {
     responses.map(({ topicId, partitions }) => [topicId, partitions[0]?.errorCode, valuesOf(partitions[0])]);
   const refusal = [secretId, ErrorCode.TOPIC_AUTHORIZATION_FAILED, []];
 
-  test('fails while the other topics are returned', async () => {
+  test('returns an error for that topic and records for the others', async () => {
     const cluster = await twoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
     expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('fails immediately if it is the only topic', async () => {
+  test('fails immediately if it has no other topic', async () => {
     const cluster = await twoTopics();
     const startMs = cluster.world.nowMs;
     const topics = both.slice(1);
@@ -376,7 +376,7 @@ describe('an unauthorized topic', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  test('does not complete a waiting fetch early when records are appended to that topic', async () => {
+  test('keeps waiting when records are appended to that topic', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let hasResponse = false;
@@ -389,7 +389,7 @@ describe('an unauthorized topic', () => {
     expect(codesOf(await cluster.world.settle(waiting, 10))).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('is reported in every response of a session', async () => {
+  test('reports the error in every response of its session', async () => {
     const cluster = await twoTopics();
     const opened = await cluster.world.settle(
       guardedFetch(cluster, { ...request([], { sessionEpoch: 0 }), topics: both }),

@@ -1,10 +1,9 @@
-// Serves Fetch requests: finds or creates the fetch session, reads the partitions that have something to send, and
-// parks the request if they hold less than `minBytes`.
+// Serves Fetch requests: finds or creates the fetch session and reads the partitions that have something to send. If
+// they hold less than `minBytes`, the request is parked, like a delayed fetch in Kafka's purgatory.
 //
-// A change to a partition only flags the parked fetches that include that partition. `wakeAll` completes the flagged
-// fetches afterwards, so that one response covers all partitions of a Produce request and never sees a half-applied
-// change. Every operation that can make records readable must therefore end with `wakeAll`. Otherwise fetches would
-// wait until their timeout.
+// A change to a partition does not complete a parked fetch, but only flags it. `wakeAll` completes the flagged fetches
+// afterwards, so that one response covers all partitions of a Produce request. Every operation that can make records
+// readable must therefore end with `wakeAll`. Otherwise fetches would wait until their timeout.
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
@@ -34,9 +33,8 @@ import {
 import type { Partition, PartitionChangeKind } from './partition.ts';
 
 /**
- * How long the leader keeps holding a follower's parked fetch when a watermark has changed but there are no new
- * records. Under load, new records arrive within this time, and the watermark is sent together with them. On an idle
- * partition, the delay is too short to notice.
+ * How long the leader waits for new records before it sends a follower a response with only a changed watermark. Under
+ * load, records arrive within this time and share the response. On an idle partition, the delay is too short to notice.
  */
 export const watermarkUpdateDelayMs = 10;
 
@@ -110,8 +108,8 @@ export class FetchRequestHandler {
   }
 
   /**
-   * Completes each parked fetch that a partition change has satisfied. Called once at the end of every operation that
-   * may change a partition.
+   * Completes the parked fetches that now have enough data or an error to return. Called once at the end of every
+   * operation that may change a partition.
    */
   wakeAll(): void {
     if (this.woken.length === 0) return;
@@ -122,7 +120,10 @@ export class FetchRequestHandler {
     }
   }
 
-  /** Returns the partitions of a session, or null if no session with this id expects this epoch. */
+  /**
+   * Returns the partitions of a fetch session. Returns null if the session does not exist or `epoch` is not its next
+   * epoch.
+   */
   sessionEntries(sessionId: number, epoch: number): FetchEntry[] | null {
     const session = this.sessions.get(sessionId);
     return session?.epoch === epoch ? [...session.entries()] : null;
@@ -208,7 +209,7 @@ export class FetchRequestHandler {
     this.sessions.remove(session);
   }
 
-  // Reads the session's ready partitions in queue order, within the response's size limit.
+  // Reads the partitions that the session has queued as having something to send, up to the response size limit.
 
   private read(
     session: FetchSession,
@@ -221,8 +222,8 @@ export class FetchRequestHandler {
     let bytes = 0;
     let isUrgent = false;
     const isWhole = mode !== 'incremental';
-    // Query the broker's response size limit on every read, because other responses may have lowered the limit while
-    // this fetch was parked.
+    // Get the response size limit again for every read. It depends on the broker's other responses, so it may have
+    // dropped while this fetch was parked.
     const bytesMax = Math.min(fetch.maxBytes, this.responseBytesMax());
     // Read the partitions in the order of the session's ready queue. In a full fetch, the queue holds every partition
     // in request order, so earlier partitions have priority within the response size limit.
@@ -323,9 +324,8 @@ export class FetchRequestHandler {
 
   private markSent(session: FetchSession, fetch: FetchParameters, reading: FetchRead): void {
     for (const { entry, fetched } of reading.rows) {
-      // After an error or a diverging epoch, force the partition into the next response too. The fetcher ignores the
-      // high watermark and log start offset in a response with an error or a diverging epoch, so they must be sent
-      // again.
+      // The fetcher ignores the watermarks in a response with an error or a diverging epoch. Treat them as unsent in
+      // that case, so that the next response includes the partition again.
       const isTaken = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
       entry.sentHighWatermark = isTaken ? fetched.highWatermark : -1;
       entry.sentLogStartOffset = fetched.logStartOffset;
@@ -334,7 +334,7 @@ export class FetchRequestHandler {
     }
   }
 
-  // Parks the fetch until a partition change satisfies it or its deadline passes.
+  // Parks the fetch until there is enough data to return or its deadline passes.
 
   private startWaiting(wait: FetchWait, reading: FetchRead, nowMs: number): void {
     const { session, fetch } = wait;
@@ -353,8 +353,8 @@ export class FetchRequestHandler {
   }
 
   /**
-   * Brings a parked fetch's deadline forward when a watermark has changed but there are no new records, so that the
-   * fetcher learns the watermark soon.
+   * Makes a follower's parked fetch complete within `watermarkUpdateDelayMs`. Called when a watermark has changed, so
+   * that the follower learns the new value soon even without new records.
    */
   private shortenWait(wait: FetchWait): void {
     const soonMs = this.clock.monotonicMs() + watermarkUpdateDelayMs;
@@ -449,8 +449,8 @@ function isRefused({ topicId, topic }: FetchEntry, { refuses }: FetchParameters)
 }
 
 /**
- * Whether the fetch has any authorized partition. As in Kafka, an authorization error ends the wait only if it affects
- * every partition.
+ * Whether the client is authorized to read at least one partition of the fetch. As in Kafka, the fetch may then wait
+ * for records despite authorization errors on other partitions.
  */
 function hasReadable(session: FetchSession, fetch: FetchParameters): boolean {
   if (fetch.refuses === null) return session.entryCount > 0;
@@ -463,8 +463,8 @@ function isFailed({ errorCode }: FetchedPartition): boolean {
 }
 
 /**
- * Builds the error entry for a partition that failed before it was read. Like Kafka, it has an empty list of aborted
- * transactions instead of null.
+ * Builds the response entry for an unknown or unauthorized partition. As in Kafka, its list of aborted transactions is
+ * empty instead of null.
  */
 function unreadFetch(index: number, errorCode: number): FetchedPartition {
   return { ...failedPartitionFetch(index, errorCode), abortedTransactions: [] };
@@ -476,16 +476,16 @@ function requiresImmediateResponse(fetched: FetchedPartition): boolean {
 }
 
 /**
- * Whether the partition has readable records at the fetch offset. If so, the partition must stay in the session's ready
- * queue, because existing records trigger no further change notification.
+ * Whether the partition has readable records at the fetch offset. Such a partition must stay queued for the session's
+ * next fetch, because only new records would queue it again.
  */
 function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameters): boolean {
   return partition !== null && !partition.isClosed && fetchOffset < readableEndOffset(partition, fetch.limit);
 }
 
 /**
- * Whether an incremental response must include the partition: it has records, changed watermarks, an error or a
- * redirect.
+ * Whether an incremental response must include the partition. It must if there are records, changed watermarks, an
+ * error, a diverging epoch or a preferred read replica.
  */
 function mustInclude(entry: FetchEntry, fetched: FetchedPartition): boolean {
   return (

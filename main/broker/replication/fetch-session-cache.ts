@@ -1,7 +1,9 @@
-// The broker's cache of fetch sessions, bounded by `slotsMax`. When the cache is full, a session that has been idle for
-// two minutes is evicted first. If there is no idle session, a follower's session may evict a consumer's, and a session
-// with more partitions may evict a smaller one that is over two minutes old. If no session can be evicted, the new
-// fetcher gets no session.
+// The broker's cache of fetch sessions, bounded by `slotsMax`. When the cache is full, a new session may evict:
+// - any session that has been idle for two minutes, which is tried first;
+// - a consumer's session, if the new one belongs to a follower;
+// - a session of the same kind that has fewer partitions and is over two minutes old.
+//
+// If no session can be evicted, the fetch is served without a session.
 
 import type { Random } from '../../runtime/runtime.ts';
 import { noSessionId, type FetchSession } from './fetch-session.ts';
@@ -82,7 +84,10 @@ export class FetchSessionCache {
   }
 }
 
-/** The eviction order: consumers before followers, then fewer partitions before more. */
+/**
+ * Whether `a` should be evicted before `b`. Consumer sessions are evicted before follower sessions, and then smaller
+ * sessions before larger ones.
+ */
 function isSmaller(a: FetchSession, b: FetchSession): boolean {
   if (a.isFollower !== b.isFollower) return !a.isFollower;
   return a.entryCount < b.entryCount;

@@ -11,7 +11,10 @@ import type { Partition, PartitionChangeKind, PartitionWatcher } from './partiti
 
 /** The session id of a fetch without a session. */
 export const noSessionId = 0;
-/** The two special epochs of a full fetch: 0 creates a session, and -1 closes one or requests none. */
+/**
+ * The two session epochs that request a full fetch. Epoch 0 creates a session. Epoch -1 fetches without a session and
+ * closes any existing one.
+ */
 export const initialSessionEpoch = 0;
 export const finalSessionEpoch = -1;
 
@@ -204,9 +207,8 @@ export class FetchSession {
 
   private leave(entry: FetchEntry): void {
     entry.unwatch();
-    // The partition is leaving this fetch session, so the session's later fetches must not count as the follower's
-    // progress on it. Also mark the follower's last fetch as already considered for ISR expansion. Otherwise that fetch
-    // could add the replica back to the ISR after it has gone offline.
+    // Stop counting this session's fetches as the follower's progress on the removed partition. Its last fetch must not
+    // add it to the ISR either, because the replica may have gone offline since.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

@@ -1,9 +1,9 @@
-// Computes a partition's high watermark: the lowest log end offset in the maximal ISR. No I/O.
+// Computes a partition's high watermark, which is the lowest log end offset in the ISR. No I/O.
 //
 // Records below the high watermark are acknowledged to acks=all producers and visible to consumers, so every replica
 // that could be cleanly elected must have them. While an ISR change is in flight, the controller may hold either the
-// old or the new ISR, so the members of both count. Counting only the smaller ISR could let the controller elect a
-// leader that lacks committed records.
+// old or the new ISR, so the members of both count (the "maximal ISR"). Counting only the smaller ISR could let the
+// controller elect a leader that lacks committed records.
 
 import type { BrokerId } from '../../core/ids.ts';
 import { isCaughtUp, maximalIsr, type FollowerProgress, type IsrState } from './in-sync-replicas.ts';
@@ -29,8 +29,8 @@ export type HighWatermarkInput = {
  * Returns the offset to which the high watermark may advance, or -1 if it may not advance. The caller ignores a result
  * below the current high watermark.
  *
- * A caught-up follower that is eligible to join the ISR also limits the result. Otherwise the high watermark could stay
- * one fetch ahead of that follower forever, and the follower would never join the ISR.
+ * The high watermark also waits for a caught-up follower that is about to join the ISR. A follower must reach the high
+ * watermark to join, and under constant appends it might otherwise never do so.
  */
 export function nextHighWatermark(input: HighWatermarkInput): number {
   if (input.inSync.inSync.length < input.inSyncMin) return -1;

@@ -48,7 +48,7 @@ describe('follower progress', () => {
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test('a follower that reaches the log end offset of its previous fetch is caught up as of that fetch', () => {
+  test("a follower that reaches the leader's earlier log end offset counts as caught up at the time of its previous fetch", () => {
     const progress = follower(2, -1, -Infinity);
     updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);
@@ -56,7 +56,7 @@ describe('follower progress', () => {
     expect(progress.lastCaughtUpMs).toBe(500);
   });
 
-  test("a follower at the log end counts as caught up as of its fetch session's last empty fetch", () => {
+  test('an empty incremental fetch updates the caught-up time of a follower at the log end', () => {
     const progress = follower(2, -1);
     updateFollowerProgress(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
@@ -65,7 +65,7 @@ describe('follower progress', () => {
     expect(isCaughtUp(progress, 11, 61_001, 1000)).toBe(false);
   });
 
-  test('a lagging follower does not count as caught up when its session polls other partitions', () => {
+  test('an empty incremental fetch does not update the progress of a lagging follower', () => {
     const progress = follower(2, -1);
     updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
@@ -83,13 +83,13 @@ describe('follower progress', () => {
 });
 
 describe('the ISR state', () => {
-  test('an expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
+  test('a pending expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
     const state = proposeIsrExpansion(committed(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
-  test('a shrink keeps the replica in the maximal ISR', () => {
+  test('a pending shrink keeps the removed replica in the maximal ISR', () => {
     const state = proposeIsrShrink(committed(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);

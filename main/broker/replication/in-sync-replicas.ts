@@ -1,15 +1,14 @@
 // The leader's view of a partition's followers and of its ISR. No I/O; the caller passes in the time.
 //
-// Only the controller changes the ISR, because the controller elects leaders from the ISR. The leader proposes one
-// change at a time and keeps the committed ISR until the change is accepted, so the only transitions are committed →
-// expanding → committed and committed → shrinking → committed. If the leader dropped a follower on its own, it could
-// commit records that the follower lacks while the controller could still elect that follower.
+// Only the controller changes the ISR, because it elects leaders from the ISR. The leader proposes one expansion or
+// shrink at a time, and keeps using the committed ISR until the controller accepts the change. If the leader dropped a
+// follower on its own, the controller could elect that follower although it lacks committed records.
 
 import type { BrokerId } from '../../core/ids.ts';
 
 /**
- * The time of a follower's last Fetch request. All partitions of a fetch session share one such object, so a fetch that
- * lists no partitions needs only a single update.
+ * The time of a follower's last Fetch request. All partitions of a fetch session share this object, so one write
+ * updates the time for all of them.
  */
 export type FollowerLastFetchTime = { lastFetchMs: number };
 
@@ -19,8 +18,8 @@ export type FollowerProgress = {
   logStartOffset: number;
   logEndOffset: number;
   /**
-   * The leader's log end offset at the time of the follower's last fetch. Once the follower reaches this offset, the
-   * follower counts as having been caught up at the time of that fetch.
+   * The leader's log end offset at the time of the follower's last fetch. If the next fetch reaches this offset,
+   * `lastCaughtUpMs` advances to `lastFetchMs`.
    */
   lastFetchLeaderLogEndOffset: number;
   lastFetchMs: number;
@@ -29,9 +28,8 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * The time of the follower's latest fetch that can no longer cause an ISR expansion. That is a fetch that was already
-   * considered for one, or that was sent while the follower was still in the ISR. Only a later fetch can add the
-   * follower to the ISR.
+   * Only a fetch after this time can add the follower to the ISR. Earlier fetches were either already checked for an
+   * ISR expansion, or sent while the follower was still in the ISR.
    */
   evaluatedPollMs: number;
 };
@@ -51,8 +49,8 @@ export function newFollowerProgress(brokerId: BrokerId): FollowerProgress {
 }
 
 /**
- * Clears a follower's progress when this broker becomes leader. ISR members get the full lag time to send their first
- * fetch.
+ * Clears a follower's progress when this broker becomes leader. An ISR member then has `replica.lag.time.max.ms` to
+ * send its first fetch.
  */
 export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean, nowMs: number): void {
   follower.logStartOffset = -1;
@@ -67,8 +65,10 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
 
 /**
  * Updates a follower's progress after a fetch. `leaderLogEndOffset` is the leader's log end offset when the fetch was
- * read. Under constant appends a follower is rarely at the log end, so a follower also counts as caught up if it
- * reaches the log end offset that the leader had at the previous fetch.
+ * read.
+ *
+ * Under constant appends a follower is rarely at the log end. It therefore also counts as caught up if it has reached
+ * the log end offset that the leader had at the previous fetch.
  */
 export function updateFollowerProgress(
   follower: FollowerProgress,
@@ -91,9 +91,10 @@ export function updateFollowerProgress(
 }
 
 /**
- * If the follower is at the log end, marks it as caught up at the time of its latest Fetch request. Call this function
- * before an append. An idle follower's incremental fetches list no partitions and do not update its progress, so it
- * would otherwise appear to have lagged since the previous append.
+ * Updates the caught-up time of a follower that is at the log end. Call this function before an append.
+ *
+ * An idle follower's incremental fetches list no partitions, so they do not update its progress. Without this call, the
+ * append would make the follower appear to have lagged for the whole idle period.
  */
 export function markCaughtUpIfIdle(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
@@ -113,7 +114,10 @@ export function isCaughtUp(
   return follower.logEndOffset === leaderLogEndOffset || nowMs - follower.lastCaughtUpMs <= replicaLagTimeMaxMs;
 }
 
-/** Whether the follower has sent a recent fetch that has not yet been evaluated for ISR expansion. */
+/**
+ * Whether the follower has sent a fetch within `pollAgeMaxMs` that could still add it to the ISR. Each fetch is checked
+ * for that only once.
+ */
 export function hasUnevaluatedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.evaluatedPollMs && nowMs - polledMs <= pollAgeMaxMs;
@@ -124,8 +128,8 @@ export function markPollEvaluated(follower: FollowerProgress): void {
 }
 
 /**
- * Marks the latest fetch of each ISR member as already evaluated for ISR expansion. If a member is removed later, only
- * a new fetch can add it back.
+ * Prevents the fetches that ISR members have sent so far from causing an ISR expansion. A member that is removed later
+ * must send a new fetch to rejoin.
  */
 export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
@@ -140,8 +144,8 @@ export type IsrProposal = {
 };
 
 /**
- * The leader's ISR state: either the committed ISR or a pending proposal. States are compared by object identity, so a
- * controller response applies only if its proposal is still the current state.
+ * The leader's ISR state: either the committed ISR or a pending proposal. Each proposal is a new object, so the
+ * response to an outdated proposal can be detected by identity.
  */
 export type IsrState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | IsrProposal;
 

@@ -17,7 +17,7 @@ export class NodeLeaderConnections implements LeaderConnections {
   private readonly offsetLookups: NodeConnections;
   private readonly timeoutMs: number;
 
-  /** `timeoutMs` is `replica.socket.timeout.ms`, which must cover the longest poll. */
+  /** `timeoutMs` is `replica.socket.timeout.ms`, which must be at least `replica.fetch.wait.max.ms`. */
   constructor(polls: NodeConnections, offsetLookups: NodeConnections, timeoutMs: number) {
     this.polls = polls;
     this.offsetLookups = offsetLookups;

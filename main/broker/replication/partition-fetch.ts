@@ -32,8 +32,8 @@ export type FetchParameters = {
   /** The consumer's rack, or '' if it sent none. */
   readonly rackId: string;
   /**
-   * Returns true for a topic that the client may not read. The topic id is zero if the request uses names. Null if
-   * there is no authorizer.
+   * The authorization check, which returns true for a topic that the client may not read. It receives the zero topic id
+   * if the request uses topic names. The field is null if there is no authorizer.
    */
   readonly refuses: ((topicId: string, topic: string) => boolean) | null;
 };
@@ -70,9 +70,10 @@ export function failedPartitionFetch(partitionIndex: number, errorCode: number):
 }
 
 /**
- * Reads one partition for a Fetch. A follower's progress is updated only if `isFirstRead` is set, which means that the
- * request has just arrived. Reading again for a parked fetch does not show that the follower is still alive. Throws
- * DiskError.
+ * Reads one partition for a Fetch. Throws DiskError.
+ *
+ * `isFirstRead` is true when the request has just arrived, and false when a waiting fetch is read again. Only the first
+ * read updates a follower's progress, because a later read does not show that the follower is still alive.
  */
 export function fetchPartition(
   entry: FetchEntry,

@@ -2,14 +2,13 @@
 // follower as the leader epoch increases, and can be closed in any role.
 //
 // The leader keeps these invariants:
-// - The high watermark never decreases, and advances only over records that the whole maximal ISR has.
+// - The high watermark never decreases. It covers only records that the whole ISR has, including a joining replica.
 // - An acks=all append succeeds only once the high watermark passes it. Pending appends fail when leadership is lost,
-//   because the next leader may truncate them and later commit other records at the same offsets.
+// because the next leader may not have those records.
 // - A follower joins the ISR only after reaching both the high watermark and the start of the leader's epoch.
-// - An assignment with an older partition epoch is ignored, so delayed metadata cannot undo an ISR change.
+// - Metadata with an older partition epoch is ignored, so delayed metadata cannot undo an ISR change.
 //
-// Every method is synchronous, so no role change can occur between a check and the append that it guards. Waiting
-// requests are notified through watchers and commit waits.
+// Every method is synchronous, so the role cannot change between a leadership check and the append that follows it.
 
 import { emptySet, addToSparseSet, deleteFromSparseSet } from '../../core/sparse.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -56,10 +55,10 @@ import {
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
 /**
- * The kind of change in a partition:
- * - `data`: the watcher has new records to read.
- * - `watermark`: only a watermark moved.
- * - `state`: the leader changed or the partition was closed.
+ * The kind of change that a partition reports to a fetch session:
+ * - `data`: there are new records to read.
+ * - `watermark`: only the high watermark or log start offset moved.
+ * - `state`: the leader epoch changed or the partition was closed.
  */
 export type PartitionChangeKind = 'data' | 'watermark' | 'state';
 
@@ -162,9 +161,8 @@ export class Partition {
     const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
     const before = this.role;
-    // Ignore this metadata if an AlterPartition response has already delivered the same partition epoch. Applying the
-    // metadata would discard any ISR change that was proposed after that response, although the controller may still
-    // accept the change.
+    // The leader already has this partition epoch, usually from an AlterPartition response. Applying the metadata again
+    // would discard any ISR change proposed since then, which the controller may still accept.
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
@@ -186,8 +184,8 @@ export class Partition {
         }
       }
     }
-    // If the metadata confirms a proposed ISR change before the AlterPartition response arrives, count the change in
-    // the ISR expand and shrink metrics now. Kafka leaves such a change uncounted.
+    // The metadata can confirm a proposed ISR change before the AlterPartition response arrives. Count the change in
+    // the ISR metrics now, because the response will be ignored. Kafka does not count such a change.
     if (before.kind === 'leader' && matchesIsrProposal(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
@@ -213,8 +211,8 @@ export class Partition {
   }
 
   /**
-   * Becomes a follower of the assignment's leader, and fails the requests that were waiting on this partition. Returns
-   * true if the leader epoch is new.
+   * Becomes a follower of the assignment's leader. If the leader epoch is new, fails the requests that were waiting on
+   * this partition and returns true.
    */
   becomeFollower(assignment: PartitionAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
@@ -277,8 +275,8 @@ export class Partition {
   }
 
   /**
-   * Appends to the log and notifies the followers' fetches. With acks=all (-1), nothing is written unless the ISR has
-   * at least `min.insync.replicas` members. Throws ReplicationError, LogError or DiskError.
+   * Appends to the log and notifies the followers' fetches. With acks=all (-1), the append is rejected if the ISR is
+   * smaller than `inSyncMin`. Throws ReplicationError, LogError or DiskError.
    */
   appendAsLeader(records: Buffer, acks: number, options: Omit<AppendAsLeaderOptions, 'leaderEpoch'>): AppendResult {
     const role = this.leaderRole();
@@ -305,7 +303,10 @@ export class Partition {
     return result;
   }
 
-  /** Settles `wait` once the high watermark reaches its offset, which may be immediately. */
+  /**
+   * Settles `wait` once the high watermark reaches its offset, which may be immediately. Fails it if this broker is not
+   * the leader or loses leadership.
+   */
   whenCommitted(wait: HighWatermarkWaiter): void {
     if (this.role.kind !== 'leader') wait.settle(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     else if (this.log.highWatermark >= wait.requiredOffset) wait.settle(this.committedCode(this.role));
@@ -342,11 +343,11 @@ export class Partition {
   }
 
   /**
-   * The periodic ISR check. It proposes removing members that lag, and adding idle followers that could not join when
-   * they last fetched this partition, for example because they were fenced. As in Kafka, each fetch is evaluated for
-   * ISR expansion only once, so a fetch sent before a follower was removed or died cannot add that follower back.
+   * The periodic ISR check on a leader. It proposes removing members that lag. It also proposes adding idle followers
+   * that could not join earlier, for example because they were fenced. As in Kafka, each fetch gives a follower only
+   * one chance to join, so an old fetch cannot bring back a follower that has died.
    *
-   * Returns the milliseconds until the next check, or Infinity if every follower is in the ISR and at the log end.
+   * Returns the milliseconds until the next check, or Infinity if none is needed.
    */
   checkInSync(nowMs: number): number {
     const role = this.role;
@@ -366,8 +367,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // An idle follower's incremental fetches list no partitions, so they never trigger an ISR expansion. While such a
-      // follower is outside the ISR, run `checkInSync` again within `replica.fetch.wait.max.ms`.
+      // An idle follower's fetches list no partitions, so only this periodic check can add it to the ISR. While such a
+      // follower is outside the ISR, check again within `replica.fetch.wait.max.ms`.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -381,7 +382,7 @@ export class Partition {
   /** Applies the controller's response to a proposal. Returns false if the proposal must be sent again. */
   alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean {
     const role = this.role;
-    // Ignore the response if newer metadata has replaced the proposal, which is compared by identity.
+    // Ignore the response if newer metadata has replaced the proposed ISR change, or the partition is closed.
     if (
       this.isClosed ||
       role.kind !== 'leader' ||
@@ -412,9 +413,10 @@ export class Partition {
   }
 
   /**
-   * Handles an AlterPartition error, and returns false if the proposed ISR change must be sent again. The proposal is
-   * reverted only if the controller certainly did not apply it. Reverting an expansion that was applied would let the
-   * high watermark pass the log end offset of an ISR member.
+   * Handles an AlterPartition error. Returns false if the proposed ISR change must be sent again.
+   *
+   * The proposal is dropped only if the controller certainly did not apply it. If the leader dropped an expansion that
+   * was applied, its high watermark would not wait for the new ISR member.
    */
   private alterPartitionFailed(role: LeaderRole, errorCode: number): boolean {
     this.context.isrCounters.failedUpdates++;
@@ -441,14 +443,14 @@ export class Partition {
   }
 
   /**
-   * Proposes adding the follower to the ISR if the follower has every record that may be committed. The follower must
-   * have reached both the high watermark and the start of this leader's epoch. A new leader's high watermark can lag
-   * its predecessor's, so any record before the start of the epoch may already have been acknowledged.
+   * Proposes adding the follower to the ISR once it has reached both the high watermark and the start of this leader's
+   * epoch. The high watermark alone is not enough: a new leader's value can lag behind what the previous leader had
+   * already acknowledged.
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // Do not mark the follower's last fetch as evaluated if the follower may not join the ISR yet, for example because
-    // its broker is fenced. The same fetch can then add the follower once it becomes eligible.
+    // Return before `markPollEvaluated` if the follower is not eligible yet, for example because it is fenced. Its last
+    // fetch can then still add it to the ISR once it becomes eligible.
     if (!this.isEligible(follower)) return;
     markPollEvaluated(follower);
     const hasCaughtUp =
@@ -457,8 +459,8 @@ export class Partition {
   }
 
   /**
-   * Whether the follower may join the ISR: its broker is active, and its last fetch came from the current broker epoch
-   * (KIP-903).
+   * Whether the follower may join the ISR. Its broker must be unfenced and not shutting down. If its last fetch carried
+   * a broker epoch, that epoch must be current (KIP-903).
    */
   isEligible(follower: FollowerProgress): boolean {
     const epoch = this.context.metadata.eligibleBrokerEpoch(follower.brokerId);
@@ -563,8 +565,8 @@ export class Partition {
   }
 
   /**
-   * Appends fetched records and adopts the leader's high watermark and log start offset, as far as the local log
-   * allows.
+   * Appends fetched records, and advances the high watermark and log start offset towards the leader's values. Neither
+   * offset moves past the end of the local log.
    */
   appendAsFollower(records: Buffer | null, leaderHighWatermark: number, leaderLogStartOffset: number): void {
     if (records !== null) {

@@ -28,7 +28,7 @@ export class ReplicaDirectories {
   readonly logs: LogDirectories;
   readonly moves: LogDirectoryMover;
   readonly #options: ReplicaDirectoriesOptions;
-  /** The assigned replicas whose directory is offline, as partition indexes by topic id. */
+  /** The replicas whose log directory is offline. Maps each topic id to its partition indexes. */
   readonly #offline = new Map<TopicId, Set<number>>();
 
   constructor(options: ReplicaDirectoriesOptions) {
@@ -45,9 +45,7 @@ export class ReplicaDirectories {
     return this.#offline.get(topicId)?.has(partition) === true;
   }
 
-  /**
-   * Opens or creates a replica's log. Returns null if the log is, or may be, in a failed directory. Throws DiskError.
-   */
+  /** Opens or creates a replica's log. Returns null if the log might be in a failed directory. Throws DiskError. */
   openLog({ topic, topicId, partition, directoryId }: PartitionAssignment): PartitionLog | null {
     if (this.isOffline(topicId, partition)) return null;
     const existing = this.logs.getLog(topic, partition);
@@ -62,8 +60,8 @@ export class ReplicaDirectories {
   }
 
   /**
-   * Called after a replica is opened. Resumes an interrupted move, or deletes a future log that belongs to an older
-   * topic.
+   * Called after a replica is opened. If it has a future log from an interrupted move between directories, resumes the
+   * move. A future log from a deleted topic of the same name is deleted instead.
    */
   opened(partition: Partition): void {
     const future = this.logs.futureOf(partition.topic, partition.partition);
@@ -79,8 +77,8 @@ export class ReplicaDirectories {
   checkAssignment(partition: Partition, directoryId: string): void {
     const actual = this.logs.directoryOf(partition.log)?.meta.directoryId;
     if (actual === undefined || actual === directoryId) return;
-    // Do not report the current directory if the metadata already names the target directory of a move that is about to
-    // complete.
+    // During a move between directories, the metadata names the target directory shortly before the move completes.
+    // That mismatch needs no report.
     if (this.#futureDirectory(partition)?.meta.directoryId === directoryId) return;
     this.#options.assignments.assign(partition.topicId, partition.partition, actual, () => undefined);
   }

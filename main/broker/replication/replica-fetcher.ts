@@ -2,15 +2,15 @@
 // session.
 //
 // The fetch offset acknowledges every earlier record, so it is always the local log end offset. A response is applied
-// only if the partition still has the offset and leader epoch that were sent. Otherwise a delayed response could append
-// a deposed leader's records, or records that no longer follow the log end. When the leader reports a diverging epoch,
-// the follower truncates and fetches again.
+// only if the partition still has the offset and leader epoch that were sent. A delayed response could otherwise append
+// records from a deposed leader or at the wrong offset. When the leader reports a diverging epoch, the follower
+// truncates and fetches again.
 //
 // A partition is `ready` while it is being fetched, and otherwise in one of these states:
 // - `delayed`: backing off after an error, or throttled
 // - `searching`: requesting the leader's offsets after OFFSET_OUT_OF_RANGE
 // - `syncing`: syncing a truncation
-// - `fenced`: waiting for metadata with a newer leader epoch
+// - `fenced`: waiting for metadata with a newer leader epoch, or stopped by a disk error
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -33,7 +33,10 @@ type Followed = {
   state: 'ready' | 'delayed' | 'searching' | 'syncing' | 'fenced';
   /** True if the leader's fetch session includes this partition. */
   isInSession: boolean;
-  /** The fetch offset and leader epoch last sent, and the number of the request that carried them. */
+  /**
+   * The fetch offset last sent for this partition. `sentEpoch` and `sentIn` are the leader epoch and sequence number of
+   * the same request.
+   */
   sentOffset: number;
   sentEpoch: number;
   sentIn: number;
@@ -48,9 +51,9 @@ type SentRequest = { readonly number: number; readonly generation: number; reado
  * when the set of partitions changes.
  */
 const inFlightMax = 2;
-/** The maximum number of partitions of a response that are appended in one event-loop iteration. */
+/** The maximum number of partitions from one Fetch response that are processed in one event-loop iteration. */
 const partitionsPerIteration = 256;
-/** The longest pause of a throttled replica, so that it notices when the quota is raised. */
+/** The maximum pause of a throttled replica. The limit lets a raised quota take effect promptly. */
 const throttlePauseMaxMs = 1000;
 /**
  * The first backoff after a failure, which doubles up to `replica.fetch.backoff.ms`. It is short because the usual
@@ -79,11 +82,14 @@ export type ReplicaFetcherOptions = {
 export class ReplicaFetcher {
   private readonly options: ReplicaFetcherOptions;
   private readonly followed = new Map<TopicId, Map<number, Followed>>();
-  /** The partitions whose position the next request must include. */
+  /**
+   * The partitions that the next incremental Fetch must list, because they are new to the session or their offsets
+   * changed.
+   */
   private readonly changed = new Set<Followed>();
   /**
-   * The partitions to remove from the leader's session. Keyed by topic id and index instead of by Partition object,
-   * because a replica may be removed and created again between two requests.
+   * The partitions to remove from the leader's fetch session, as partition indexes by topic id. Partition objects are
+   * unsuitable as keys, because a replica may be recreated between two requests.
    */
   private readonly forgotten = new Map<TopicId, Set<number>>();
   private readyCount = 0;
@@ -108,8 +114,8 @@ export class ReplicaFetcher {
   /** Starts following a partition, or restarts it under a newer leader epoch. Call `fetchIfNeeded` afterwards. */
   add(partition: Partition): void {
     const { log } = partition;
-    // A log without leader epochs cannot detect where it diverges from the leader, so truncate it to its high
-    // watermark.
+    // Without leader epochs, a follower cannot find where its log diverges from the leader's. Truncate such a log to
+    // its high watermark.
     if (log.latestEpoch === null && log.logEndOffset > log.highWatermark) partition.truncateTo(log.highWatermark);
     this.removeEntry(partition);
     const entry: Followed = {
@@ -134,9 +140,9 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Sends a fetch if none is in flight, or interrupts the long poll if the set of partitions changed. Removing a
-   * partition also interrupts the long poll, because the leader treats each fetch as progress on every partition in the
-   * session.
+   * Sends a fetch if none is in flight. If partitions were added or removed, also interrupts the current long poll with
+   * a new fetch. A removal must reach the leader promptly, because the leader counts each fetch as progress on every
+   * partition in the session.
    */
   fetchIfNeeded(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
@@ -240,8 +246,8 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // The fetch that opens a session must return immediately. A long poll can be interrupted only by another fetch in
-      // the same session, and the session does not exist yet.
+      // Do not long-poll in the fetch that opens a session. Only a later fetch in the same session can interrupt a long
+      // poll, and the session id is not known yet.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
@@ -287,7 +293,10 @@ export class ReplicaFetcher {
     });
   }
 
-  /** Makes the next request a full fetch. `closing` is the id of the old session, which the leader may then drop. */
+  /**
+   * Abandons the fetch session, so that the next request is a full fetch. That request carries `closing`, the old
+   * session's id, so that the leader can drop the old session.
+   */
   private restartSession(closing: number): void {
     this.generation++;
     this.inFlight = 0;
@@ -333,8 +342,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Applies a Fetch response, yielding after each partition. A thousand new partitions open a thousand files, so the
-   * event loop must be able to run other work in between.
+   * Applies a Fetch response, yielding after each partition. Appending to a thousand new partitions opens a thousand
+   * files, which would otherwise block the event loop.
    */
   private *applyPartitions(sent: SentRequest, response: FetchResponse): Generator {
     const { generation } = this;
@@ -362,8 +371,8 @@ export class ReplicaFetcher {
 
   private applyPartition(sent: SentRequest, entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
-    // Ignore this partition's response if the partition is no longer being fetched, if a later request carried a newer
-    // fetch offset, or if the leader epoch has changed since the request was sent.
+    // Ignore a stale response. It is stale if the partition is no longer `ready`, was listed in a later request, or has
+    // a new leader epoch.
     if (entry.state !== 'ready' || entry.sentIn > sent.number || entry.sentEpoch !== partition.leaderEpoch) return;
     if (partition.isClosed || partition.role.kind !== 'follower') return;
     try {
@@ -428,8 +437,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Truncates the log at the leader's diverging epoch. If the truncation changes neither the log end offset nor the
-   * last epoch, the partition backs off, because the same fetch would get the same response.
+   * Truncates the log where it diverges from the leader's. If that changes nothing, backs off, because the same fetch
+   * would get the same response.
    */
   private truncate(entry: Followed, row: FetchedRow): void {
     const { partition } = entry;

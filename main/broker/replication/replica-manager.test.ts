@@ -80,7 +80,7 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a']);
   });
 
-  test('a removed follower does not rejoin the ISR on the basis of a fetch sent before its removal', async () => {
+  test('a fetch sent before a follower was removed from the ISR does not add that follower back', async () => {
     const cluster = await threeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
@@ -105,12 +105,13 @@ describe('replication', () => {
     expect(cluster.controller.partitions.get(cluster.key)?.partitionEpoch).toBe(before + 1);
   });
 
-  test('a partition removed from the fetch session does not rejoin the ISR on the basis of an earlier fetch', async () => {
+  test('an earlier fetch does not add a replica to the ISR after its partition has left the fetch session', async () => {
     const cluster = new ReplicaCluster({ seed: 8, nodeCount: 2 });
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
     cluster.world.kill(2);
-    // From here on the test acts as broker 2, which loses one log directory.
+    // From here on, the test sends broker 2's fetches itself. It later drops partition 0 from the session, as if that
+    // log directory had failed.
     const poll = (more: Writable<FetchRequest>) =>
       cluster.world.settle(cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...more }));
     const partitions = [0, 1].map((partition) => ({ partition, fetchOffset: 0, partitionMaxBytes: 1000 }));
@@ -128,7 +129,7 @@ describe('replication', () => {
 
   // Depending on the seed, the AlterPartition response arrives before or after the metadata.
   test.each([7, 9, 10, 11])(
-    'an idle follower that caught up while its removal was in flight rejoins the ISR (seed %i)',
+    'an idle follower rejoins the ISR if it caught up while the ISR shrink was in flight (seed %i)',
     async (seed) => {
       const cluster = await threeNodes(seed);
       await cluster.world.settle(cluster.produce(1, ['a']));
@@ -247,8 +248,8 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // Check that the follower is still waiting for its sync. A blocking sync takes no simulated time, so a follower
-    // that used one would already have the new record.
+    // The follower must still be waiting for its sync, and so lack the new record. A blocking sync takes no simulated
+    // time, so it would fail this check.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
@@ -271,7 +272,7 @@ describe('replication', () => {
 
   test('a replica that is removed and added again during one long poll resumes fetching', async () => {
     const cluster = new ReplicaCluster({ seed: 17, nodeCount: 2 });
-    // Node 1 leads partitions 0 and 2, so node 2's fetch session outlives the removed replica.
+    // Node 1 leads partitions 0 and 2. Partition 2 keeps node 2's fetch session open while partition 0 is removed.
     await cluster.createTopic(3);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(3000);
@@ -341,7 +342,7 @@ describe('replication', () => {
     await cluster.world.runFor(5000);
     const before = cluster.world.eventCount;
     await cluster.world.runFor(10_000);
-    // Two followers with 20 polls each. A poll takes a few events: the request, a timer and the response.
+    // Each of the two followers sends 20 fetches in ten seconds. Allow 12 simulation events per fetch.
     expect(cluster.world.eventCount - before).toBeLessThan(2 * 20 * 12);
   });
 
@@ -417,7 +418,7 @@ describe('PartitionHost', () => {
 });
 
 describe('telemetry', () => {
-  test('signals the first change after a report, so that an idle broker reports new offsets promptly', async () => {
+  test('notifies the listener only of the first replica change after a report', async () => {
     const cluster = new ReplicaCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
@@ -448,7 +449,7 @@ describe('telemetry', () => {
     expect(replicas.takeReports(100)).toEqual({ changed: [], removed: [`${testTopic}-0`] });
   });
 
-  test('defers replicas beyond the per-report limit to the next report', async () => {
+  test('leaves replicas that do not fit into one report for the next report', async () => {
     const cluster = new ReplicaCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

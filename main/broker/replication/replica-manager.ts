@@ -2,9 +2,10 @@
 // serves appends and fetches, and runs one fetcher per leader broker.
 //
 // Each change is applied synchronously. Every operation that can change a partition finishes with `endEvent`, which
-// completes the parked fetches that the change has satisfied. A partition is in at most one fetcher, and is removed
-// from that fetcher before this broker becomes the partition's leader. Otherwise fetched and produced records could be
-// appended to the same log.
+// completes any waiting fetches that now have data.
+//
+// A partition belongs to at most one fetcher, and leaves it before this broker becomes the partition's leader.
+// Otherwise fetched and produced records could be appended to the same log.
 
 import {
   metadataTopicName,
@@ -179,13 +180,13 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Applies a metadata delta, or one chunk of it if `hasMore` is set. Leader transitions come before follower
-   * transitions, because other brokers may already be fetching.
+   * Applies a metadata delta, or one chunk of it. `hasMore` is true if more chunks follow. Partitions that this broker
+   * now leads are handled first, because their followers may already be fetching.
    */
   applyChanges(changes: AssignmentChanges, hasMore = false): void {
     if (this.isClosed) return;
     for (const each of changes.removed) {
-      // If the log directory fails during the removal, the log stays on disk. It is deleted as a stray once the
+      // If the log directory fails during the removal, the log stays on disk. It is deleted as a stray log once the
       // directory is back online.
       this.guarded(each, () => this.removePartition(each.topic, each.topicId, each.partition));
     }
@@ -338,8 +339,8 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Applies a change to one partition. A disk error takes its log directory offline, but does not stop the changes to
-   * other partitions.
+   * Runs `action` for one partition. A disk error is passed to `diskFailed` instead of being thrown, so that the
+   * changes to other partitions still run.
    */
   private guarded(where: { readonly topic: string; readonly partition: PartitionId }, action: () => void): void {
     try {
@@ -458,8 +459,6 @@ export class ReplicaManager implements PartitionHost {
     }
   }
 
-  // Implements `PartitionHost.append` for the coordinators.
-
   append(
     topic: string,
     partition: PartitionId,
@@ -564,8 +563,8 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Completes the parked fetches that are now satisfied, and schedules the ISR check. Must be called at the end of
-   * every operation that can change a partition.
+   * Completes the waiting fetches that now have data, and schedules the ISR check. Must be called at the end of every
+   * operation that can change a partition.
    */
   private endEvent(): void {
     this.fetches.wakeAll();
@@ -582,8 +581,8 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Takes the failed directory offline, or reports a fatal error. Going offline is deferred to the next event-loop
-   * iteration, because the caller may still be iterating over the directory's partitions.
+   * Takes the failed log directory offline, or reports a fatal error if the broker cannot run without it. The directory
+   * goes offline in the next event-loop iteration, because the caller may still be iterating over its partitions.
    */
   private diskFailed(
     error: DiskError,

@@ -1,13 +1,12 @@
 // Moves replicas between the log directories of this broker (KIP-113). A move has three states, and can be cancelled in
 // any of them:
-// - `copying`: the future log copies the current log in chunks, between other work.
+// - `copying`: the current log is copied in chunks to the future log in the target directory.
 // - `assigning`: the copy has caught up, and the new directory is being reported to the controller (KIP-858).
-// - `accepted`: the controller has stored the new directory. The future log copies the remaining records and replaces
-//   the current log.
+// - `accepted`: the controller has stored the new directory. The remaining records are copied, and the future log
+// replaces the current log.
 //
 // The last chunk and the swap happen in one synchronous step, so no append can be lost between them. The controller is
-// informed before the swap, because after a crash during the swap the metadata decides whether the future log is
-// promoted.
+// informed before the swap, because recovery uses the metadata to finish a swap that a crash interrupted.
 
 import { toLeaderEpoch, toOffset, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { present } from '../../core/assert.ts';
@@ -22,7 +21,7 @@ export type DirectoryAssignmentReporter = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;
 };
 
-/** The bytes copied per event-loop iteration, which takes about 2 ms. */
+/** The maximum bytes copied per event-loop iteration. Copying this much takes about 2 ms. */
 const pieceBytesMax = 1024 * 1024;
 
 type Move = {
@@ -37,7 +36,7 @@ export type LogDirectoryMoverOptions = {
   readonly clock: Clock;
   readonly logs: LogDirectories;
   readonly assignments: DirectoryAssignmentReporter;
-  /** `replica.alter.log.dirs.io.max.bytes.per.second`, or null for no limit. */
+  /** The throttle that enforces `replica.alter.log.dirs.io.max.bytes.per.second`, or null for no limit. */
   readonly throttle: Pick<ReplicationThrottle, 'record' | 'waitMs'> | null;
   readonly onDiskError: (error: DiskError) => void;
 };
@@ -80,7 +79,10 @@ export class LogDirectoryMover {
     }
   }
 
-  /** Called when the current log is truncated. The future log is truncated to match before its next chunk. */
+  /**
+   * Called when a replica's log is truncated. If the replica is being moved, its future log is truncated to match
+   * before the next chunk is copied.
+   */
   truncated(partition: Partition): void {
     const move = this.#moves.get(partition);
     if (move !== undefined) move.isAligned = false;
@@ -149,7 +151,7 @@ export class LogDirectoryMover {
     this.#moves.delete(partition);
     const { epochEntries } = partition.log;
     const log = this.#options.logs.replaceByFuture(partition.log, future);
-    // Copy the leader epochs that have no records yet, which copying the batches cannot transfer. A leader whose log
+    // Copying batches does not transfer leader epochs that have no records yet, so copy those now. A leader whose log
     // lacks its own epoch would reject its followers' fetches.
     for (const { epoch, startOffset } of epochEntries) {
       if (epoch > (log.latestEpoch ?? -1)) log.assignEpoch(toLeaderEpoch(epoch), toOffset(startOffset));

@@ -11,7 +11,7 @@ export class ReplicaChangeTracker {
   private onFirstChange: (() => void) | null = null;
   private readonly removedNames = new Set<string>();
 
-  /** Calls `listener` on the first change after each report. */
+  /** Calls `listener` when a replica changes and no earlier change is waiting to be reported. */
   watch(listener: () => void): void {
     this.onFirstChange = listener;
   }

@@ -21,7 +21,7 @@ function log(
 }
 
 describe('computeFollowerTruncationOffset', () => {
-  test('returns the lower end offset of an epoch that both logs have', () => {
+  test('returns the smaller of the two end offsets if both logs have the epoch', () => {
     expect(computeFollowerTruncationOffset(log([[1, 0]], 120), { epoch: 1, endOffset: 100 })).toBe(100);
     expect(
       computeFollowerTruncationOffset(

@@ -7,15 +7,14 @@
 import type { PartitionLog } from '../log/partition-log.ts';
 
 /**
- * The leader's largest epoch that is at most the follower's last epoch, and its end offset. Both are -1 if there is
- * none.
+ * The diverging epoch from a Fetch response: the leader's latest epoch up to the follower's last epoch, and its end
+ * offset. Both fields are -1 if the leader has no such epoch.
  */
 export type DivergingEpoch = { readonly epoch: number; readonly endOffset: number };
 
 /**
- * Returns the offset to truncate to: the highest offset up to which the follower's and the leader's logs can match. If
- * the follower's log lacks the leader's epoch, the logs may diverge below the returned offset. The next fetch then
- * carries an older last epoch, and the leader reports the earlier divergence.
+ * Returns the offset to which the follower must truncate. One truncation may not be enough if the follower's log lacks
+ * the diverging epoch. The next fetch then carries an older epoch, and the leader reports the earlier divergence.
  */
 export function computeFollowerTruncationOffset(
   log: Pick<PartitionLog, 'logEndOffset' | 'highWatermark' | 'endOffsetForEpoch'>,
