@@ -1,6 +1,6 @@
-// Manages all processes of one "copier", a drill's read-process-write program. The processes normally run one after
-// another, but a zombie can overlap with its successor. After the run, this class counts the copies of each input
-// record that a read_committed consumer sees.
+// Manages the processes of a copier, which is a drill's read-process-write program. Normally one process runs at a
+// time, but a frozen process can resume as a zombie after its replacement has started. After the run, this class counts
+// how often each input record was copied.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
@@ -29,14 +29,13 @@ export class CopierLoad {
   #copied = 0;
   #fenced = 0;
   /**
-   * The partition and offset of each input record that was processed. Processing simulates an external side effect,
-   * such as a payment.
+   * The `partition offset` of every input record that has been processed, to detect records that are processed twice.
    */
   readonly #worked = new Set<string>();
   #workedAgain = 0;
-  /** Null until `countCopies` has run. */
+  /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
-  /** One entry per input record, filled by `countCopies`. */
+  /** The copies of each input record. Empty until `countCopies` has run. */
   fates: readonly InputRecordCopies[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
@@ -106,7 +105,7 @@ export class CopierLoad {
     await Promise.all(this.#processes.map((process) => process.stop()));
   }
 
-  /** Reads the output as any consumer with isolation.level=read_committed would. */
+  /** Reads the output topic with isolation.level=read_committed, and counts the copies of each input record. */
   async countCopies(client: ClusterClient, clock: Clock, inputs: readonly FinalLog[]): Promise<void> {
     const { from, to } = this.#options;
     const found = new Map<string, number[]>();

@@ -1,6 +1,6 @@
-// One process of a read-process-write program. It reads a topic and writes a copy of each record to another. It commits
-// its offsets before writing (at most once), after writing (at least once), or in the same transaction (exactly once).
-// A drill can crash or freeze it between the write and the commit, which is where the three modes differ.
+// One process of a read-process-write program, which writes one output record for each input record. It commits its
+// offsets before writing (at most once), after writing (at least once), or in the same transaction (exactly once). A
+// drill can crash or freeze it between the write and the commit, to show how the three modes differ.
 
 import { produceErrorCode, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -123,13 +123,16 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Crashes the process the next time it is between producing and committing. Resolves when it has ended. */
+  /** Crashes the process the next time it has done only one of writing and committing. Resolves when it has ended. */
   async crash(): Promise<void> {
     this.#dieBetween = true;
     await this.#done;
   }
 
-  /** Freezes the process the next time it is between producing and committing, like a long garbage collection pause. */
+  /**
+   * Freezes the process, like a long garbage collection pause, the next time it has done only one of writing and
+   * committing.
+   */
   async freeze(): Promise<void> {
     this.#freezeBetween = true;
     while (!this.#isFrozen && this.#state === 'running') await pause(this.#options.runtime.clock, idleMs);
@@ -276,7 +279,10 @@ export class Copier {
     this.#options.worked(partition, offsets);
   }
 
-  /** Runs between producing and committing, and performs any crash or freeze that was requested. */
+  /**
+   * Performs a requested crash or freeze. Called between writing the output and committing, in whichever order the mode
+   * does them.
+   */
   async #betweenWrites(): Promise<void> {
     if (this.#dieBetween) {
       this.#addMark('crashed', 'crashed between its two writes');
@@ -343,8 +349,8 @@ export class Copier {
   }
 
   /**
-   * Repeats `attempt` while it returns a retriable error code or throws. Gives up and throws if the process is fenced
-   * or has ended. In at-most-once mode, an exception or a non-retriable error code is not retried either.
+   * Repeats `attempt` until it succeeds, and throws Fenced if the process is fenced. In at-most-once mode, only
+   * retriable error codes are retried, and any other failure is thrown.
    */
   async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#state !== 'ended') {

@@ -1,5 +1,5 @@
-// Chooses the topic and group names of the demo workload. Users may have their own `orders` topic or `billing` group.
-// The demo must not write to such a topic, or advance such a group past unread records.
+// Chooses the topic and group names of the demo workload. The defaults are `orders` and `billing`, but a user may
+// already use those names. The demo must not write to the user's topic or move the offsets of the user's group.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { waitForTopicPropagation } from '../../cluster/client/topic-propagation.ts';
@@ -13,7 +13,10 @@ export type DemoNames = { readonly topic: string; readonly groupId: string };
 export const defaultDemoNames: DemoNames = { topic: 'orders', groupId: 'billing' };
 const fallbackDemoNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-billing' };
 
-/** The field names of a demo order record, in the sequence in which they appear in its JSON value. */
+/**
+ * The field names of a demo record's JSON value, in order. They are used to recognize a topic that an earlier demo
+ * wrote.
+ */
 const members = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
 export type DemoOrder = Readonly<Record<(typeof members)[number], number | string>>;
 
@@ -60,7 +63,7 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
   return messages.length > 0 && messages.every(({ value }) => isDemoValue(value));
 }
 
-/** `value` is Base64-encoded. */
+/** Whether a Base64-encoded record value was written by the demo. */
 function isDemoValue(value: string | null): boolean {
   try {
     const order = JSON.parse(Buffer.from(value ?? '', 'base64').toString()) as object | null;

@@ -1,5 +1,5 @@
-// The built-in demo: kafkajs producers with the "durable" preset and one consumer group, so that there is something
-// to see in the first ten seconds and something to lose when a broker is killed. kafkajs is loaded when first started.
+// The built-in demo workload: a kafkajs producer (acks=all, idempotent) and a consumer group. It gives a new user
+// traffic to watch, also while a broker is killed. kafkajs is loaded on the first start.
 
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import type { WorkloadView } from '../../contract/views.ts';
@@ -17,7 +17,7 @@ export type DemoWorkloadOptions = {
   readonly bootstrap: string;
   readonly resolveAddress: AddressResolver;
   readonly replicationFactor: number;
-  /** Called on the first start. If omitted, the default names are used. */
+  /** Chooses the topic and group names on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
   /** Resolves when every broker knows the topic. kafkajs fails if it reaches a broker that does not. */
   readonly untilKnown?: (topic: string) => Promise<void>;
@@ -28,15 +28,16 @@ export type DemoWorkloadOptions = {
 const partitions = 6;
 const batchesPerSecond = 20;
 const viewIntervalMs = 250;
-/** After the producer has stalled, its next batch makes up for at most this many milliseconds of missed records. */
+/** After a stall, the producer catches up on at most this many milliseconds' worth of records. */
 const backlogMsMax = 1000;
 const keys = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /**
- * A short metadata.max.age.ms. kafkajs does not refresh metadata after a request timeout or an empty fetch, which is
- * all that a deposed leader returns, so it finds the new leader only when its metadata expires. An unresponsive broker
- * is avoided for the same time, so that the producer and the consumer both refresh from another broker.
+ * kafkajs's metadata.max.age.ms. It is short because a former leader may only time out or return empty fetches, and
+ * kafkajs refreshes its metadata after neither. It finds the new leader only when the metadata expires.
+ *
+ * Connections to a broker that timed out are refused for the same duration, so that the refresh goes to another broker.
  */
 const metadataMaxAgeMs = 2000;
 
@@ -58,8 +59,8 @@ export class DemoWorkload {
   #failed = 0;
   #consumed = 0;
   /**
-   * Only one batch is in flight at a time, because kafkajs assigns wrong sequence numbers to concurrent batches when a
-   * leader moves.
+   * Whether a batch is in flight. Only one may be, because kafkajs assigns wrong sequence numbers to concurrent batches
+   * when a leader moves.
    */
   #isSending = false;
   #lastBatchMs = 0;
@@ -133,7 +134,7 @@ export class DemoWorkload {
   }
 
   async #connectProducer({ kafka, defaultPartitioner }: KafkaJsClient): Promise<void> {
-    // The "durable" preset in kafkajs terms: acks=all, sequence numbers and unlimited retries.
+    // The closest that kafkajs gets to the "durable" producer preset: acks=all, idempotence and unlimited retries.
     const producer = kafka.producer({
       idempotent: true,
       maxInFlightRequests: 1,
@@ -197,12 +198,13 @@ export class DemoWorkload {
   }
 
   /**
-   * kafkajs rolls back the sequence numbers of a failed request, even if the batch was written and only the response
-   * was lost. All later batches are then rejected, so the producer is replaced to get a new producer id, much as the
-   * Java client bumps its epoch.
+   * Sends a batch, and works around two kafkajs bugs:
    *
-   * When kafkajs retries a send, it skips the brokers that have already responded, even if one of them has since become
-   * the leader of a failed partition. It then reports success, so messages without a result are sent again here.
+   * 1. kafkajs reuses the sequence numbers of a failed request, even if only the response was lost. The broker then
+   *    rejects all later batches. The workaround is to replace the producer, which gets a new producer id.
+   *
+   * 2. A kafkajs retry skips brokers that have already responded, even if one of them now leads a partition that
+   *    failed, and still reports success. The workaround is to resend the messages that have no result.
    */
   async #send(client: KafkaJsClient, batch: Message[]): Promise<void> {
     for (let messages = batch; messages.length > 0;) {
@@ -212,14 +214,14 @@ export class DemoWorkload {
         const results = await producer.send({ topic: this.#topic, acks: -1, messages });
         const written = new Set<number | undefined>(results.map(({ partition }) => partition));
         messages = messages.filter((message) => !written.has(this.#partitions.get(message)));
-        // kafkajs returns without any I/O if its metadata has no leader for the remaining messages. Without a pause,
-        // this loop would block the process until the metadata expires.
+        // Pause before resending. If kafkajs knows no leader for these messages, it returns without any I/O, and this
+        // loop would block the event loop until the metadata expires.
         if (messages.length > 0) await pause(this.#options.clock, resendPauseMs);
       } catch (error) {
         if (!this.#running || !isOutOfOrder(error)) throw error;
         this.#fail('producer', error);
         await this.#connectProducer(client);
-        // The old producer has nothing useful left to send, so do not wait for it.
+        // Do not wait for the replaced producer to disconnect. The new one resends its messages.
         producer?.disconnect().catch(() => undefined);
       }
     }

@@ -26,7 +26,7 @@ export type PartitionPosition = {
 type PartitionProgress = {
   nextOffset: number;
   highWatermark: number;
-  /** The time since which the partition has had unread records, or null while the group is caught up. */
+  /** When the group fell behind on this partition, or null while it is caught up. */
   behindSinceMs: number | null;
   lastReadMs: number;
   owner: string | null;
@@ -36,7 +36,7 @@ type PartitionProgress = {
 
 /** The delay before a crashed consumer is replaced. */
 const restartMs = 500;
-/** The group counts as unavailable if it has a backlog but reads nothing for longer than this. */
+/** A read outage is recorded when a partition has a backlog but is not read for at least this long. */
 const unavailableFromMs = 500;
 
 export class GroupLoad {
@@ -50,8 +50,8 @@ export class GroupLoad {
   #number = 0;
   #workPerRecordMs: number;
   /**
-   * The position of the poison record, which crashes any consumer that reads it. The value 'next' means that the next
-   * record that a member receives becomes the poison record.
+   * The position of the poison record, which no consumer can process. 'next' means that the next record that any member
+   * receives becomes the poison record.
    */
   #poison: 'next' | { readonly partition: number; readonly offset: number } | null = null;
   #sendsDeadLetters = false;
@@ -66,7 +66,7 @@ export class GroupLoad {
   #unownedMs = 0;
   #sampledMs = 0;
   #sampledCount = 0;
-  /** Per partition, the offset after the highest one read. A read below it is a redelivery. */
+  /** For each partition, the offset after the highest one processed. A record below it counts as a redelivery. */
   readonly #firstUnread = new Map<number, number>();
 
   constructor(options: GroupLoadOptions) {
@@ -79,13 +79,13 @@ export class GroupLoad {
     return this.#options.plan;
   }
 
-  /** The time without an owner, summed over all partitions. */
+  /** The total time that partitions spent without an owner during rebalances. */
   unownedTotalMs = 0;
-  /** Partitions that had no owner at some point. */
+  /** The partitions that were without an owner for some time during a rebalance. */
   readonly #unowned = new Set<number>();
   /**
-   * The number of generations that the group went through before `countFromNow` was called, or null until that call.
-   * These generations do not count as rebalances.
+   * The number of generations that the group needed to form, which do not count as rebalances. Null until
+   * `countFromNow` sets it.
    */
   #formed: number | null = null;
 
@@ -115,8 +115,8 @@ export class GroupLoad {
   }
 
   /**
-   * Starts counting rebalances and the time that partitions spend unassigned, so that the group's initial formation is
-   * excluded. Called before a step affects the group or the cluster. Only the first call has an effect.
+   * Marks the group as formed, so that its statistics on rebalances and unassigned partitions count only from now on.
+   * Only the first call has an effect.
    */
   countFromNow(): void {
     if (this.#formed !== null) return;
@@ -188,7 +188,7 @@ export class GroupLoad {
     return this.#crashes;
   }
 
-  /** Counts the records below the group's position that were never processed. */
+  /** Counts the records of a partition that the group has moved past without processing them. */
   skippedIn({ partition, records }: FinalLog): number {
     const done = this.#processedOffsets.get(partition);
     const { nextOffset = 0 } = this.#partitions.get(partition) ?? {};

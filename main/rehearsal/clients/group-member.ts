@@ -27,7 +27,7 @@ export class GroupMember {
   #state: 'running' | 'leaving' | 'ended' = 'running';
   /** The time of the application's last poll. */
   #polledMs = 0;
-  /** Set after max.poll.interval.ms was exceeded. The member rejoins on the next poll. */
+  /** Whether the member has left its group for exceeding max.poll.interval.ms. It rejoins on its next poll. */
   #awaitsPoll = false;
   #done: Promise<unknown> = Promise.resolve();
 
@@ -75,7 +75,7 @@ export class GroupMember {
     this.#done = Promise.all([this.#stayInGroup(), this.#reader.run()]);
   }
 
-  /** Commits, leaves the group and ends. */
+  /** Commits the offsets, leaves the group and closes the connections. */
   async stop(): Promise<void> {
     if (this.#state === 'ended') return;
     this.#state = 'leaving';

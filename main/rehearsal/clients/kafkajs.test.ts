@@ -8,10 +8,10 @@ import { createKafkaJsClient } from './kafkajs.ts';
 type Runner = { start(): Promise<void>; stop(): Promise<void> };
 const Runner: new (options: object) => Runner = createRequire(import.meta.url)('kafkajs/src/consumer/runner.js');
 
-/** The maximum number of polls. A limit is needed because a test timeout cannot interrupt a busy loop. */
+/** Ends a busy loop after this many iterations, because the test timeout cannot interrupt one. */
 const pollsMax = 1000;
 
-test('a consumer that is stopped while its brokers change does not block the event loop', async () => {
+test('stopping a consumer while the broker list changes does not block the event loop', async () => {
   const { kafka } = await createKafkaJsClient({
     clientId: 'test',
     bootstrap: 'unused:1',

@@ -1,4 +1,4 @@
-// Creates kafkajs clients. The library is loaded on first use, because it takes 20 MB.
+// Creates kafkajs clients. The library is loaded on first use, because it adds 20 MB of memory.
 
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
@@ -6,7 +6,8 @@ import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { AddressResolver } from './broker-sockets.ts';
 
 /**
- * `socketDirectory` holds the local sockets that are used instead of TCP ports to restrict access to this user account.
+ * Returns a resolver that connects through a broker's local socket in `socketDirectory` if it has one, and over TCP
+ * otherwise. Local sockets restrict access to the current user account.
  */
 export function socketAddressResolver(socketDirectory: string): AddressResolver {
   return ({ host, port }) => {
@@ -20,7 +21,10 @@ export type KafkaJsClientOptions = {
   /** Comma-separated `host:port` list. */
   readonly bootstrap: string;
   readonly socketFactory: ISocketFactory;
-  /** Receives the errors of sends and connection attempts that kafkajs retries, which it reports only in its log. */
+  /**
+   * Receives the errors of sends and connection attempts that kafkajs retries. kafkajs reports these errors only in its
+   * log.
+   */
   readonly onRetriedError: (message: string) => void;
 };
 
@@ -52,9 +56,9 @@ export async function createKafkaJsClient(options: KafkaJsClientOptions): Promis
 }
 
 /**
- * If a consumer is stopped while kafkajs replaces its fetchers after a change of brokers, the new fetchers start
- * anyway. They then loop on resolved promises, which blocks the event loop of the whole app permanently. The logger is
- * the only code of ours that this loop calls, so this function throws from the logger to end the loop.
+ * Works around a kafkajs bug. If a consumer is stopped while kafkajs is replacing its fetchers, the new fetchers spin
+ * without any I/O and block the event loop forever. That loop calls the logger on every iteration, so throwing from the
+ * logger ends it.
  */
 function endOrphanedFetcher({ namespace, log }: LogEntry): void {
   if (namespace === 'Runner' && log.message === 'consumer not running, exiting') {

@@ -1,5 +1,5 @@
-// Generates record keys: uniformly distributed, with hot keys that take a share of the traffic, or with hot keys spread
-// over composite keys.
+// Generates record keys. Keys are uniformly distributed, except for optional hot keys that each get a fixed share of
+// the records. A hot key can be split into several keys by appending a random suffix.
 
 import type { Random } from '../../runtime/runtime.ts';
 import type { ProducerKeyPlan } from './client-plans.ts';
@@ -19,7 +19,7 @@ export function createKeyGenerator(keys: ProducerKeyPlan, random: Random): KeyGe
   };
 }
 
-/** Returns a composite key without its suffix. */
+/** Removes the `|n` suffix from a hot key that was split into several keys. */
 export function keyWithoutSuffix(key: Buffer): string {
   const text = key.toString('latin1');
   const end = text.indexOf('|');

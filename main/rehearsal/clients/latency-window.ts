@@ -11,7 +11,7 @@ export class LatencyWindow {
     if (this.#samples.length > samplesMax) this.#samples.shift();
   }
 
-  /** Returns the percentiles in milliseconds, or null if the window has no samples. */
+  /** Returns p50 and p99 in milliseconds. Both are null if the window has no samples. */
   percentiles(nowMs: number): { p50: number | null; p99: number | null } {
     const sorted = this.#samples
       .filter((sample) => nowMs - sample.atMs <= windowMs)

@@ -1,5 +1,5 @@
-// A drill's producer. It sends uniquely identified records at a fixed rate and keeps the outcome of each as evidence
-// for the verdict.
+// A drill's producer. It sends uniquely identified records at a fixed rate, and keeps the outcome of each so that it
+// can be checked against the log after the run.
 
 import type { ClientTimelineEvent, ProducerSample } from '../../contract/drill-views.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -12,7 +12,7 @@ import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
   readonly number: number;
-  /** The key without any composite suffix, or null for a record without a key. */
+  /** The key without the `|n` suffix of a split hot key, or null for a record without a key. */
   readonly key: string | null;
   partition: number;
   readonly sentMs: number;
@@ -39,11 +39,14 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** How far back `isAnswered` checks for late or failed records. */
+/** `isAnswered` checks the records that were sent within this time plus its `withinMs` argument. */
 const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
-/** The maximum number of unacknowledged records. At this point a real application would block in send(). */
+/**
+ * The maximum number of records that await an acknowledgement. Beyond it no new records are sent, as a real application
+ * would block in send().
+ */
 const pendingMax = 20_000;
 
 export class PacedProducer {
@@ -61,7 +64,9 @@ export class PacedProducer {
   #lastTickMs = 0;
   #acknowledged = 0;
   #failed = 0;
-  /** No record below this index is pending. */
+  /**
+   * The index in `sentRecords` from which to search for the oldest pending record. All earlier records have an outcome.
+   */
   #firstPending = 0;
   #recentLatencies: number[] = [];
   #sampledMs = 0;
@@ -151,7 +156,8 @@ export class PacedProducer {
   }
 
   /**
-   * Returns true unless a recently sent record has failed or has waited longer than `withinMs` for its acknowledgement.
+   * Whether the producer is healthy: no recent record has failed, and none has waited longer than `withinMs` for its
+   * acknowledgement.
    */
   isAnswered(withinMs: number, nowMs: number): boolean {
     if (this.unansweredMs(nowMs) > withinMs) return false;

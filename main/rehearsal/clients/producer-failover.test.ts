@@ -1,4 +1,4 @@
-// Checks that the producer finds a new leader with the timing of Kafka's Sender, RecordAccumulator and Metadata.
+// Tests that the producer finds a new leader with the same timing as Kafka's Java producer.
 
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -6,7 +6,10 @@ import { ClientProducer, type ProducerEvent, type SendOutcome } from './client-p
 import { findProducerPreset, type PresetName, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
-/** Node 1 leads in epoch 3 until the test calls `elect`. A producer on node 9 writes a record every 20 ms. */
+/**
+ * Starts two scripted brokers and a producer that writes a record every 20 ms. Node 1 is the leader until the test
+ * calls `elect`.
+ */
 async function start(preset: PresetName) {
   const world = new SimulatedWorld({ seed: 7 });
   let leader = { leaderId: 1, leaderEpoch: 3 };
@@ -59,7 +62,7 @@ it('sends to the new leader as soon as metadata names it, ignoring any pending b
   const askedAtMs = second.metadataAskedAtMs.filter((atMs) => atMs >= killedAtMs);
   const learnt = events.find((event) => event.type === 'refreshed' && event.isNew);
   const decidedMs = second.log[0]?.atMs ?? 0;
-  // Only a round trip passes: the producer waits for neither retry.backoff.ms nor reconnect.backoff.ms.
+  // The first batch reaches the new leader within one round trip, without waiting for any backoff.
   expect(decidedMs - (learnt?.atMs ?? 0)).toBeLessThan(20);
   // Metadata is requested immediately, then after 100, 200, 400 ms and so on (±20 %) while it is unchanged.
   const waits = askedAtMs.slice(1, 5).map((atMs, index) => atMs - (askedAtMs[index] ?? 0));
@@ -73,7 +76,7 @@ it('sends to the new leader as soon as metadata names it, ignoring any pending b
   expect(outcomes.every((outcome) => outcome.type === 'acknowledged')).toBe(true);
 });
 
-it('an unreachable leader does not count as a send attempt, so with retries=0 only in-flight records fail', async () => {
+it('with retries=0, only in-flight records fail when the leader dies, and queued records go to the new leader', async () => {
   const { world, producer, second, events, outcomes, elect, stopWriting } = await start('no-retries');
   await world.runFor(500);
   world.kill(1);

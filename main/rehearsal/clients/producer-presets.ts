@@ -1,5 +1,5 @@
-// Named sets of Kafka producer settings, both safe ones and ones that lose or duplicate records. `rehearsal/presets`
-// measures their cost and risk on a running cluster.
+// Named sets of Kafka producer settings. Some are safe, and others can lose or duplicate records. The code in
+// `rehearsal/presets` compares them on a running cluster.
 
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 
@@ -35,8 +35,8 @@ export type ProducerPreset = {
   readonly name: PresetName;
   readonly title: string;
   /**
-   * Whether an acknowledged record survives the loss of a broker, without duplicates and in order. This holds only if
-   * the topic has min.insync.replicas of 2 or more. With Kafka's default of 1, the ISR can be the leader alone.
+   * Whether acknowledged records survive the loss of a broker, in order and without duplicates. This also requires
+   * min.insync.replicas of 2 or more on the topic.
    */
   readonly isSafe: boolean;
   /** The preset's purpose, or its risk. */

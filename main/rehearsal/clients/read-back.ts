@@ -1,5 +1,5 @@
-// Reads whole partitions up to the high watermark, as an ordinary client. The verdict compares the clients' history
-// with these final logs.
+// Reads whole partitions up to the high watermark after a drill, so that the logs can be compared with what the clients
+// sent and received.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
@@ -17,15 +17,12 @@ const earliest = -2;
 const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
-/**
- * A record's value begins with its identifier (the producer's name and the record's number), which is at most this many
- * bytes long.
- */
+/** The maximum length of the identifier (producer name and record number) at the start of a record's value. */
 export const recordNameBytesMax = 80;
 
 /**
- * Returns the offset and identifier (producer name and number) of each fetched record from `fromOffset` on, and the
- * next offset to fetch. Control batches are skipped.
+ * Extracts the offset and identifier (producer name and record number) of each fetched record from `fromOffset` on.
+ * Control records and records without an identifier are skipped. Also returns the next offset to fetch.
  */
 export async function readRecordNames(
   records: Buffer,

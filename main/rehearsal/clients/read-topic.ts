@@ -1,5 +1,5 @@
-// Reads a whole topic like a consumer without a group: from each partition's leader, from the log start to the high
-// watermark, also when leaders move. Records are processed in place and not kept.
+// Reads every partition of a topic from its log start offset to its high watermark, without a consumer group. It
+// follows leader changes. Records are passed to a callback and not kept in memory.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -20,7 +20,10 @@ const retryMs = 100;
 /** The read fails after this long without progress on a partition. */
 const progressTimeoutMs = 30_000;
 
-/** Returns the end offset of each partition. Throws ClusterError if a partition cannot be read. */
+/**
+ * Calls `visit` for every record, and returns the end offset of each partition. Throws ClusterError if a partition
+ * cannot be read.
+ */
 export async function readTopic(
   client: ClusterClient,
   clock: Clock,

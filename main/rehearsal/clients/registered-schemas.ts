@@ -1,4 +1,4 @@
-// Rebuilds the registry's state from the start of the schemas topic, as a restarted registry would.
+// Finds schema registrations that were lost, by replaying the `_schemas` topic as a restarted registry would.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
@@ -9,8 +9,8 @@ import { readTopic } from './read-topic.ts';
 import type { SchemaRegistrationLoad } from './schema-registration-load.ts';
 
 /**
- * Reads the schemas topic and sets each registrar's `lost` to its acknowledged registrations that the topic does not
- * contain. Throws ClusterError if the topic cannot be read.
+ * Sets each client's `lost` field to the registrations that were acknowledged but are missing from the `_schemas`
+ * topic. Throws ClusterError if the topic cannot be read.
  */
 export async function findLostSchemas(
   client: ClusterClient,

@@ -24,8 +24,8 @@ export type SchemaRegistration = {
 
 const retryMs = 100;
 /**
- * A schema registration that takes at least this long counts as slow. Registrations are normally faster while the
- * schemas topic has a leader.
+ * A registration that takes at least this long is marked on the timeline. It usually means that the `_schemas` topic
+ * had no leader.
  */
 const slowFromMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
@@ -37,7 +37,10 @@ export class SchemaRegistrationLoad {
   lost: readonly SchemaRegistration[] | null = null;
   readonly #options: SchemaRegistrationLoadOptions;
   readonly #client: RegistryClient;
-  /** The first schema number. It is unique to this run, so that every registered version is new. */
+  /**
+   * The number from which this run's first schema is generated. It is the start time, so that no schema repeats one
+   * from an earlier run.
+   */
   readonly #firstNumber: number;
   #untilMs = Infinity;
   #isStopped = false;
@@ -116,7 +119,10 @@ export class SchemaRegistrationLoad {
   }
 }
 
-/** Returns a canonical schema that is unique to `number` and compatible with the schemas of all other numbers. */
+/**
+ * Returns an Avro schema in canonical form. Each `number` gives a different schema, and all of them are compatible with
+ * each other.
+ */
 function schemaText(number: number): string {
   const fields = [
     { name: 'amount', type: 'long' },

@@ -19,7 +19,7 @@ export type BatchScript = (number: number, batch: ArrivedBatch) => number | null
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
-  /** The nodes listed in metadata. Each listens on its {@link addressOf}. */
+  /** The ids of the brokers that metadata responses list, each with the address from {@link addressOf}. */
   readonly nodes: readonly number[];
   readonly script?: BatchScript;
   /** The broker reports the topic as unknown until this time. */

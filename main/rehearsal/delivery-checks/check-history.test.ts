@@ -164,7 +164,7 @@ describe('behavior that no guarantee forbids', () => {
   });
 });
 
-describe('losses after power losses', () => {
+describe('records lost in a power failure', () => {
   const events = [sent(0), acknowledged(0, 0)];
   const inSync = (atMs: number, leader: number, ...inSyncReplicas: number[]) => ({
     ...orders,
@@ -173,7 +173,7 @@ describe('losses after power losses', () => {
     inSyncReplicas,
   });
 
-  it('a lost record is not a violation if every in-sync replica lost its disk', () => {
+  it('a lost record is not a violation if every in-sync replica lost its unsynced data', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -183,7 +183,7 @@ describe('losses after power losses', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('a non-idempotent record whose acknowledged copy is lost but whose duplicate survives is not reported as having changed its offset', () => {
+  it('a non-idempotent record may survive at another offset if a power failure destroyed the acknowledged copy', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -195,7 +195,7 @@ describe('losses after power losses', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it('an idempotent record that survives at another offset is accepted only if that copy is from an older leader epoch', () => {
+  it('an idempotent record may survive at another offset only if that copy is from an older leader epoch', () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -212,7 +212,7 @@ describe('losses after power losses', () => {
     expect(rules(history(twice, log(stored(5, 0, 'safe', 0)), facts))).toEqual(['moved']);
   });
 
-  it('a lost record is a violation if one in-sync replica kept its disk', () => {
+  it('a lost record is a violation if one in-sync replica kept its data', () => {
     const diskLosses = [{ atMs: 5, broker: 1 }];
     expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
@@ -253,8 +253,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
   const inSync = [
     fact(0, 1, false, 1, 2, 3),
     fact(6, 2, false, 2, 3),
-    // Brokers 3 and 2 return after unclean shutdowns. Then broker 1, the last known leader, is elected without its
-    // records.
+    // Brokers 3 and 2 leave the ISR after unclean shutdowns. Broker 1, which lost its data, is then elected.
     fact(8, 2, false, 2),
     fact(10, -1, false),
     fact(12, 1, true, 1),
@@ -273,7 +272,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('a loss is a violation if the last trusted replica left the ISR without an unclean shutdown', () => {
+  it('a loss is a violation if the last replica to leave the ISR never shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
@@ -282,7 +281,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('a loss is accepted once no disk holds the record, even if the ISR is not empty', () => {
+  it('a loss is attributed to the disks, not to KIP-966, if every replica lost its data', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);
@@ -340,7 +339,8 @@ describe('deleted records, compaction and group ownership', () => {
     expect(rules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
     expect(rules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
-    // An empty group without offsets is deleted, so this may be a new group with the same id.
+    // No violation without a committed offset: the group may have been deleted and recreated, which restarts its
+    // epochs.
     expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 

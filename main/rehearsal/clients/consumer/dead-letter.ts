@@ -1,5 +1,5 @@
-// Sends a record that a program can't process to its dead letter topic: the same bytes, with its original position in
-// headers.
+// Copies a record that a consumer cannot process to a dead letter topic. The key and value are unchanged, and headers
+// give the original topic, partition and offset.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
@@ -12,7 +12,7 @@ export type DeadLetter = {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  /** The uncompressed fetched batches that contain the record. */
+  /** The fetched record batches, one of which contains the record. They must be uncompressed. */
   readonly records: Buffer;
 };
 

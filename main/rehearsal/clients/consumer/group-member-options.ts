@@ -1,4 +1,4 @@
-// The configuration of a group member in a drill, and its callbacks to the group.
+// The configuration of one consumer in a drill, and the callbacks through which it reports to its GroupLoad.
 
 import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';
@@ -20,8 +20,8 @@ export type GroupMemberOptions = {
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
   /**
-   * Reports the offsets of processed records. `position` is the next offset to fetch, which can be further ahead
-   * because control records are skipped.
+   * Reports the offsets of processed records. `position` is the next offset to fetch. It can be more than one past the
+   * last offset, because control records are skipped.
    */
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */

@@ -20,7 +20,7 @@ test('keeps the member id and partitions on REBALANCE_IN_PROGRESS', () => {
   expect(losses()).toBe(0);
 });
 
-test('loses its partitions on ILLEGAL_GENERATION, and also its member id on UNKNOWN_MEMBER_ID', () => {
+test('ILLEGAL_GENERATION drops the partitions, and UNKNOWN_MEMBER_ID also clears the member id', () => {
   for (const [code, memberId] of [
     [ErrorCode.ILLEGAL_GENERATION, 'm'],
     [ErrorCode.UNKNOWN_MEMBER_ID, ''],

@@ -8,7 +8,7 @@ import type { GroupMembershipOptions } from './membership.ts';
 
 type Request = { protocols: { metadata: Buffer }[]; assignments: { assignment: Buffer }[]; memberEpoch: number };
 
-/** The only member of a group, on a scripted coordinator that sends the assignment once. */
+/** Creates the only member of a group. Its mock coordinator sends the assignment only once. */
 function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership) {
   const broker = { knowsTopic: true, offsetFetchError: ErrorCode.NONE as number };
   const partitions = [{ partitionIndex: 0, committedOffset: 7, errorCode: ErrorCode.NONE }];
@@ -65,7 +65,7 @@ describe.each([ClassicMembership, ConsumerMembership])('$name', (Protocol) => {
     expect([...assignment.positions]).toEqual([[0, 7]]);
   });
 
-  test('gets its partitions when the first broker does not know the topic yet', async () => {
+  test('gets its partitions after a first attempt in which the broker did not know the topic yet', async () => {
     const { broker, assignment, step } = memberOf(Protocol);
     broker.knowsTopic = false;
     await step();

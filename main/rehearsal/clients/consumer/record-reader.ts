@@ -35,7 +35,7 @@ const fetchWaitMs = 200;
 const partitionMaxBytes = 65_536;
 const idleMs = 20;
 const retryMs = 60;
-/** The simulated application processes fetched records, and reports its progress, in groups of this many records. */
+/** Fetched records are processed in chunks of this size, and progress is reported after each chunk. */
 const sliceRecords = 25;
 
 export class ConsumerPollLoop {
@@ -102,7 +102,7 @@ export class ConsumerPollLoop {
     }
   }
 
-  /** Returns null if the request failed. */
+  /** Sends one fetch request to a leader. Returns null if there was no response. */
   async #fetch(leader: number, partitions: readonly number[]): Promise<Fetched | null> {
     const { topic, client, assignment, plan, addMark } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
@@ -124,7 +124,7 @@ export class ConsumerPollLoop {
     }
   }
 
-  /** Returns false if the fetch failed or returned an error, so the metadata must be refreshed. */
+  /** Processes a fetch response. Returns false if an error means that the metadata must be refreshed. */
   async #process(fetched: Fetched | null): Promise<boolean> {
     if (fetched === null) return false;
     const { topic, assignment, addMark } = this.#options;
@@ -191,8 +191,8 @@ export class ConsumerPollLoop {
   }
 
   /**
-   * Processes records in the background. The position has already advanced and may be committed, so a crash loses the
-   * remaining records.
+   * Simulates processing on a worker thread. The fetch position is already past these records and may be committed, so
+   * a crash loses those that are not yet processed.
    */
   async #processInBackground(
     partition: number,
@@ -215,8 +215,8 @@ export class ConsumerPollLoop {
   }
 
   /**
-   * Sends the first unprocessable record, if any, to the dead letter topic. If there is no such topic, crashes the
-   * consumer and returns false.
+   * Handles a poison record among `offsets` by sending it to the dead letter topic. If the group has no such topic,
+   * crashes the consumer and returns false.
    */
   async #canHandle(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
     const { topic, firstUnhandled, deadLetterTopic, died, control, addMark } = this.#options;

@@ -1,5 +1,5 @@
-// Tracks, for the timeline, how a producer finds a partition's leader after an error: the last known leader, the leader
-// in each metadata response, and the first acknowledgement afterwards. Holds at most one entry per partition.
+// Turns a producer's search for a new partition leader into events for the drill's timeline. A search starts with a
+// failed send, reports the leader after each metadata refresh, and ends with the next acknowledgement.
 
 export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */

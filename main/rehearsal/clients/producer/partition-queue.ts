@@ -15,7 +15,10 @@ export class PartitionQueue {
   producerId = -1;
   producerEpoch = -1;
   nextSequence = 0;
-  /** Set when the broker's expected sequence is unknown. The epoch is bumped once no batch is in flight. */
+  /**
+   * Set when it is unknown which sequence the broker expects next. The producer epoch is then bumped as soon as no
+   * batch is in flight.
+   */
   needsNewEpoch = false;
 
   constructor(topic: string, partition: number) {
@@ -23,7 +26,10 @@ export class PartitionQueue {
     this.partition = partition;
   }
 
-  /** Appends to the last batch while it has room; returns the bytes by which the queue grew. */
+  /**
+   * Appends a record to the last batch, or to a new one if that batch is full or was already sent. Returns the number
+   * of bytes added.
+   */
   append(record: NewRecord, settled: SendCallback | null, nowMs: number, limits: BatchLimits): number {
     const last = this.waiting.at(-1);
     const before = last?.sizeInBytes ?? 0;

@@ -1,5 +1,6 @@
-// One batch of one partition, from its first record to its outcome. Records are encoded on append. The producer id and
-// sequence are filled in when the batch is drained, because its position in the send order is unknown until then.
+// A record batch for one partition, with its retry state and send callbacks. Records are encoded when they are
+// appended. The producer id and sequence are filled in only when the batch is sent, because the send order is not known
+// earlier.
 
 import { putInt64 } from '../../../core/big-endian.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
@@ -48,7 +49,7 @@ export class ProducerBatch {
   attempts = 0;
   /** The leader epoch at the last attempt. */
   leaderEpoch = -1;
-  /** The earliest time for a retry, unless the partition has a newer leader. */
+  /** The end of the retry backoff. The backoff is ignored if the partition has a newer leader. */
   notBeforeMs = 0;
   mayBeWritten = false;
   isSettled = false;

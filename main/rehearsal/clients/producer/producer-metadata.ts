@@ -33,7 +33,7 @@ export class ProducerMetadata {
   #isRefreshing = false;
   #isStale = false;
   #refreshedMs = 0;
-  /** Consecutive refreshes that failed or returned unchanged metadata. */
+  /** The number of consecutive refreshes that failed or changed nothing. It determines the backoff. */
   #fruitlessRefreshes = 0;
   #nextMs = 0;
 
@@ -57,7 +57,7 @@ export class ProducerMetadata {
 
   /** Increments the producer epoch locally, without InitProducerId, as idempotent producers do (KIP-360). */
   raiseEpoch(): void {
-    // Exhausting the epochs would require a new producer id, but no workload runs long enough for that.
+    // Kafka's producer would request a new producer id at the maximum epoch. No drill runs long enough to reach it.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
@@ -112,7 +112,7 @@ export class ProducerMetadata {
     this.#fruitlessRefreshes += 1;
     try {
       const hasChanged = await client.refresh(topics());
-      // Reset the backoff if the metadata changed, or if it was refreshed only because of its age.
+      // Reset the backoff unless this refresh was looking for a new leader and found no change.
       if (hasChanged || !this.#isStale) this.#fruitlessRefreshes = 0;
       this.noteFresh();
       isDone = true;
@@ -121,7 +121,8 @@ export class ProducerMetadata {
       // No broker is reachable. Retry after the backoff.
     }
     this.#isRefreshing = false;
-    // The metadata may still name the old leader, so further refreshes back off exponentially (KIP-580).
+    // Back off exponentially even after a successful refresh, because the metadata may still name the old leader
+    // (KIP-580).
     this.#scheduleNextRequest(isDone, retryBackoffMs(settings, Math.max(this.#fruitlessRefreshes, 1), random));
   }
 

@@ -1,6 +1,6 @@
-// Decides which nodes can be sent to, like NetworkClient.ready in Kafka's clients: a batch is drained only for a node
-// with an open connection. An unreachable node therefore does not use up a batch's attempts. The connection is retried
-// after reconnect.backoff.ms, and waiting batches go to another leader as soon as metadata names one.
+// Tracks which brokers are connected, like NetworkClient.ready in Kafka's Java client. A batch is sent only over an
+// open connection, so an unreachable broker does not use up its retries. A failed connection is retried after
+// reconnect.backoff.ms.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -12,15 +12,15 @@ export type NodeReadinessOptions = {
   readonly onUnreachable: (node: number) => void;
 };
 
-/** `reconnect.backoff.ms`. */
+/** Kafka's default for reconnect.backoff.ms. */
 const backoffMs = 50;
 
 export class NodeReadinessTracker {
   readonly #options: NodeReadinessOptions;
   readonly #connecting = new Set<number>();
   /**
-   * The end of each node's reconnect backoff. This also covers a leader that is missing from the broker list, for which
-   * no connection is attempted.
+   * The end of each node's reconnect backoff. The client has its own backoff, but does not apply it to a leader that is
+   * missing from the broker list.
    */
   readonly #notBeforeMs = new Map<number, number>();
 
@@ -37,8 +37,8 @@ export class NodeReadinessTracker {
   }
 
   /**
-   * Returns when to call `isReady` again, or Infinity while a connection attempt is in progress, because its completion
-   * triggers a callback.
+   * Returns when the next connection attempt is allowed. Returns Infinity while an attempt is in progress, since
+   * `onReady` or `onUnreachable` will report its result.
    */
   retryAtMs(node: number): number {
     if (this.#connecting.has(node)) return Infinity;

@@ -48,8 +48,8 @@ export class RecordAccumulator {
   }
 
   /**
-   * Appends a record and returns the time at which its batch is due: now if the batch is full, or after linger.ms if
-   * the batch is new. Otherwise returns null, because the batch's due time has not changed.
+   * Appends a record, and returns when the sender must next run. That is now if a batch is full, and after linger.ms if
+   * the record started a new batch. Returns null if the schedule is unchanged.
    */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },
@@ -83,8 +83,8 @@ export class RecordAccumulator {
   }
 
   /**
-   * Returns the time at which a waiting batch is due, or 0 for immediately. `leaderEpoch` is the partition's current
-   * epoch.
+   * Returns the time at which a waiting batch may be sent, or 0 for immediately. `leaderEpoch` is the partition's
+   * current leader epoch.
    */
   dueMs(queue: PartitionQueue, batch: ProducerBatch, leaderEpoch: number): number {
     // Skip the backoff if the leader has changed since the last attempt (KIP-951).
@@ -128,7 +128,7 @@ export class RecordAccumulator {
     if (this.#isClosed || this.isIdle) for (const wake of this.#idleWaiters.splice(0)) wake();
   }
 
-  /** Releases all waiting callers. */
+  /** Resolves all pending `room` and `flush` calls. */
   close(): void {
     this.#isClosed = true;
     this.wake();

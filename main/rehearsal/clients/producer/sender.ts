@@ -91,7 +91,7 @@ export class Sender {
     return this.#isClosed;
   }
 
-  /** Call when the client has read the metadata of the accumulator's topics. */
+  /** Starts the send loop. The client must already have the metadata of the accumulator's topics. */
   start(): void {
     this.#metadata.noteFresh();
     this.wakeAt(this.#nowMs);
@@ -111,7 +111,7 @@ export class Sender {
     this.#timer = atMs <= this.#nowMs ? clock.soon(run) : clock.at(atMs, run);
   }
 
-  /** Fails all batches that have not completed. */
+  /** Stops the send loop, and fails the batches that are queued or hold a sequence number. */
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -175,7 +175,8 @@ export class Sender {
       const node = this.#client.leaderOf(queue.topic, queue.partition);
       if (node < 0 || !this.#nodes.isReady(node)) continue;
       if ((this.#inFlightByNode.get(node) ?? 0) >= inFlightMax) continue;
-      // max.in.flight=1 guarantees order, so wait until the partition's previous batch has completed.
+      // With max.in.flight=1, wait for the partition's previous batch even if it went to another broker, to keep the
+      // order.
       if (inFlightMax === 1 && queue.inFlightCount > 0) continue;
       const bytes = (bytesByNode.get(node) ?? 0) + batch.sizeInBytes;
       const chosen = byNode.get(node) ?? [];
@@ -203,8 +204,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // Schedule the next run of the send loop. If a batch is already due but was not sent, it is waiting either for an
-      // in-flight request or for a connection. A response wakes the sender anyway, so only the reconnect needs a timer.
+      // A batch that is due but unsent is waiting for a response or for a connection. Only the connection needs a
+      // timer, because every response wakes the sender.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));
@@ -326,8 +327,8 @@ export class Sender {
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && sequenceErrors.has(errorCode);
-    // If the oldest unacknowledged batch gets a sequence error, the producer needs a new epoch. If a later batch gets
-    // one, an earlier batch has simply not arrived yet, and the later batch is retried after that one.
+    // A sequence error on the oldest unacknowledged batch cannot be fixed by a retry, so bump the producer epoch. On a
+    // later batch, it means only that an earlier batch must be retried first.
     if (isSequenceError && queue.unanswered[0] === batch) queue.needsNewEpoch = true;
     const canRetry =
       !this.#isClosed &&

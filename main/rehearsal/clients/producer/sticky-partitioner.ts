@@ -1,5 +1,5 @@
-// Partitions records without a key (KIP-794): stays on one partition for a batch's worth of bytes, then picks another
-// at random. This fills batches better than round-robin and is equally balanced over time.
+// Chooses partitions for records without a key (KIP-794). It stays on one partition for batch.size bytes, and then
+// picks a partition at random. This fills batches better than round-robin, and is just as balanced over time.
 
 import type { Random } from '../../../runtime/runtime.ts';
 
