@@ -25,7 +25,10 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/** An offset change that can no longer be undone is still shown, with the reason, until it is this old. */
+/**
+ * How long the UI still lists an offset change that cannot be undone, together with the reason. The time is measured
+ * from the change.
+ */
 const explainedForMs = 3_600_000;
 
 export class OffsetUndo {
@@ -37,9 +40,11 @@ export class OffsetUndo {
   }
 
   /**
-   * Saves an offset change and returns its number. Call this before sending the change to the broker, because the
-   * change may take effect even if the response is lost. `rows` are the new offsets. Without `rows`, the change deletes
-   * all offsets in `committed`.
+   * Saves an offset change for a later undo, and returns the number that identifies it. Call this before sending the
+   * request, because the change may take effect even if the response is lost.
+   *
+   * `committed` holds the old offsets and `rows` the new ones. By default, the change deletes all offsets in
+   * `committed`.
    */
   remember(
     groupId: string,
@@ -58,8 +63,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Never use a change number below the current time in milliseconds, so that the number of an undone change is not
-    // reused. An open page may still show an Undo button for that old number.
+    // Base the number on the current time, so that the number of an undone change is never reused. An open page may
+    // still show an Undo button for that change.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -68,7 +73,10 @@ export class OffsetUndo {
     return number;
   }
 
-  /** Removes the offsets that brokers rejected from the saved change. `errors` has one code per offset, in order. */
+  /**
+   * Updates a saved change after the coordinator has responded, by removing the offsets that it rejected. `errors` has
+   * one error code per offset, in order.
+   */
   answered(number: number, errors: readonly number[]): void {
     if (errors.every((errorCode) => errorCode === ErrorCode.NONE)) return;
     const acceptedOffsets = (change: OffsetChange): readonly ChangedOffset[] =>
@@ -84,8 +92,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the group's newest offset change that can be undone. If none can, returns the newest change with the reason
-   * why it cannot be undone. Returns null if there is no change to report.
+   * Returns the group's newest offset change that can be undone. If none can, returns the newest recent change, with
+   * the reason in `problem`. Returns null if there is neither.
    */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;
@@ -104,8 +112,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Restores the offsets that the given change replaced. Throws ClusterError if the group has members, if its offsets
-   * have changed since, or if a broker rejects the request.
+   * Restores the offsets that the given change replaced. Throws ClusterError if that is not possible, for example
+   * because the group has members or its offsets have changed again.
    */
   async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
     const { coordinator } = this.#options;
@@ -121,7 +129,8 @@ export class OffsetUndo {
       before ? [{ topic, partition, ...before }] : [],
     );
     const errors = toCommit.length === 0 ? [] : await coordinator.commit(groupId, toCommit);
-    // Throw if some offsets were rejected. The change stays saved, so another undo restores the remaining offsets.
+    // If some offsets were rejected, this throws and the change stays saved, so the user can repeat the undo to restore
+    // the rest.
     requireRestored(groupId, errors);
     const toDelete = offsets.filter(({ before }) => before === null);
     if (toDelete.length > 0) requireRestored(groupId, await coordinator.deleteOffsets(groupId, toDelete));
@@ -171,8 +180,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Reads the saved offset changes. A damaged file is ignored, so that it cannot block an offset reset, and is
-   * overwritten by the next change.
+   * Reads the saved offset changes. A damaged file is treated as empty, so that it cannot block an offset reset. The
+   * next change overwrites it.
    */
   #stored(): readonly OffsetChange[] {
     try {
@@ -204,8 +213,8 @@ function deleted(committed: CommittedOffsets): readonly (TopicPartition & { read
 }
 
 /**
- * Throws if the coordinator rejected any restored offset. This can happen if a member joined after the group was found
- * empty.
+ * Throws if the coordinator rejected any of the restored offsets, for example because a member joined the group just
+ * before the commit.
  */
 function requireRestored(groupId: string, errors: readonly number[]): void {
   const rejected = errors.filter((errorCode) => errorCode !== ErrorCode.NONE);

@@ -1,4 +1,4 @@
-// Fetches the start offsets and the lag of share groups (KIP-932), which commit no offsets.
+// Fetches the start offsets and lag of share groups (KIP-932). Share groups have these instead of committed offsets.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../wire/protocol/messages/describe-share-group-offsets.ts';
@@ -7,7 +7,10 @@ import type { SharePartitionOffsets } from '../view/cluster-report.ts';
 
 export type ShareGroupOffsets = { readonly errorCode: number; readonly offsets: readonly SharePartitionOffsets[] };
 
-/** Returns the offsets by group id. Throws if the coordinator does not respond or does not offer the API. */
+/**
+ * Returns the offsets by group id. Throws if the coordinator does not respond or does not support
+ * DescribeShareGroupOffsets.
+ */
 export async function fetchShareOffsets(
   client: ClusterClient,
   coordinator: number,
@@ -20,7 +23,8 @@ export async function fetchShareOffsets(
     groups.map(({ groupId, errorCode, topics }) => {
       const offsets = topics.flatMap(({ topicName: topic, partitions }) =>
         partitions.map((each) => {
-          // The lag is negative if the broker cannot compute it, and in version 0, which has no such field.
+          // A negative value means unknown. For example, the lag is −1 in version 0 of the response, which has no lag
+          // field.
           const known = (value: number) => (each.errorCode === ErrorCode.NONE && value >= 0 ? value : null);
           return { topic, partition: each.partitionIndex, startOffset: known(each.startOffset), lag: known(each.lag) };
         }),

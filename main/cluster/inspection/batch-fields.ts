@@ -6,7 +6,10 @@ import { attributeBits, type RecordBatch, recordBatchOverheadBytes } from '../..
 
 const textShownMax = 120;
 
-/** Returns the header fields of a format 2 batch. For older formats, only the offset and length are decoded. */
+/**
+ * Returns the header fields of a record batch. For message formats before version 2, only the offset and length are
+ * decoded.
+ */
 export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldView[] {
   const { buffer, position } = batch;
   const field = (name: string, from: number, to: number, value: string | number, meaning: string): BinaryFieldView => ({
@@ -145,7 +148,7 @@ export function describeRecordFields(
   return fields;
 }
 
-/** Reads a zigzag varint of up to 64 bits, which a timestamp delta may need. */
+/** Reads a zigzag varint of up to 64 bits, because a timestamp delta can exceed 32 bits. */
 function readVarint(bytes: Buffer, start: number): { readonly value: bigint; readonly next: number } {
   let raw = 0n;
   for (let index = 0; index < 10; index++) {

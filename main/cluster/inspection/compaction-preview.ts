@@ -1,5 +1,4 @@
-// Previews compaction of all closed segments of a replica. Compaction keeps the last record of each key, and keeps
-// tombstones for a limited time. The preview only reads the log.
+// Previews what compaction would keep and remove in the closed segments of a replica, without changing the log.
 
 import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, iterateBatches } from '../../wire/records/record-batch.ts';
@@ -8,7 +7,7 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { previewBytesAsText } from './batch-fields.ts';
 import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
 
-/** At most this many bytes are scanned. For a longer log the counts are marked as partial. */
+/** The maximum number of bytes that a preview scans. For a longer log, the result has `scannedAll: false`. */
 const scannedBytesMax = 64 * 1_048_576;
 export const compactionRecordsShownMax = 500;
 
@@ -63,7 +62,7 @@ export function previewCompaction(
   };
 }
 
-/** Reads only the first `bytesMax` bytes, because a segment may be a gigabyte. */
+/** Reads at most the first `bytesMax` bytes of a file, because a segment may be a gigabyte. */
 function readBeginning(
   disk: Disk,
   path: string,
@@ -80,9 +79,9 @@ function readBeginning(
 }
 
 /**
- * Returns a predicate that tests whether a batch belongs to an aborted transaction. Pass the aborted transactions of
- * all segments, because a transaction is indexed in the segment that holds its abort marker, while its batches may be
- * in earlier segments.
+ * Returns a predicate that tests whether a batch belongs to an aborted transaction. `transactions` must come from the
+ * indexes of all segments, because an abort is indexed in the segment of its marker, which may be later than that of
+ * its batches.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = new Map<number, AbortedTransaction[]>();
@@ -113,8 +112,8 @@ function latestByKey(
 }
 
 /**
- * Calls `visit` for each data record. Control batches are skipped because transaction markers follow their own
- * compaction rules, and batches in legacy formats are skipped too.
+ * Calls `visit` for each data record. It skips control batches, which follow their own compaction rules, and batches in
+ * legacy message formats.
  */
 function forEachRecord(
   bytes: Buffer,
@@ -129,7 +128,10 @@ function forEachRecord(
   }
 }
 
-/** Determines what compaction does with a record. `latest` is null if the record's transaction was aborted. */
+/**
+ * Determines whether compaction keeps a record, and why. `latest` maps each key to its last record. Pass null instead
+ * for a record of an aborted transaction.
+ */
 function classifyRecord(
   batch: RecordBatch,
   cursor: RecordCursor,

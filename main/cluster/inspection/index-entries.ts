@@ -52,8 +52,8 @@ export function readTimeIndex(
 }
 
 /**
- * Finds the last index entry at or before an offset, as a broker does. The returned entry number is -1 if there is
- * none.
+ * Finds the last index entry at or before an offset, as a broker does. If there is none, `index` is -1 and `entry` is
+ * null.
  */
 export function findIndexEntry(
   disk: Disk,

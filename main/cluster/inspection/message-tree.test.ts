@@ -34,34 +34,40 @@ const at = (fields: readonly MessageField[], path: string): MessageField | undef
       fields,
     } as MessageField);
 
-test.each([3, 9, 13])('a Produce v%i request with large records is decoded to its end', (version) => {
-  const partition = (index: number, records: Buffer) => ({ index, records });
-  const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
-  const frame = keptRequest(produceApi as Api, version, {
-    acks: -1,
-    timeoutMs: 1500,
-    topicData: [
-      {
-        ...(version < 13 ? { name: 'orders' } : { topicId }),
-        partitionData: [partition(0, Buffer.concat([batchOf(7, 900), batchOf(3, 5000)])), partition(4, batchOf(1, 10))],
-      },
-    ],
-  });
-  const explain = (name: string, value: string) => (name === 'topicId' && value === topicId ? 'orders' : null);
-  const { fields, endsEarly, recordCount } = decodeRequestTree(produceApi as Api, version, frame, explain);
-  expect(endsEarly).toBe(false);
-  expect(recordCount).toBe(11);
-  expect(at(fields, 'clientId')?.value).toBe('shop');
-  expect(at(fields, 'acks')?.value).toBe('-1');
-  expect(at(fields, 'topicData/0/partitionData/0/records')).toMatchObject({ value: '10 records' });
-  expect(at(fields, 'topicData/0/partitionData/0/records/1')?.value).toBe('3 at 0–2');
-  expect(at(fields, 'topicData/0/partitionData/1/index')?.value).toBe('4');
-  if (version === 13) expect(at(fields, 'topicData/0/topicId')?.meaning).toBe('orders');
-  // Positions refer to the original frame, not to the captured bytes.
-  expect(fields.at(-1)?.to).toBe(frame.size - (version < 9 ? 0 : 1));
-});
+test.each([3, 9, 13])(
+  'all fields of a Produce v%i request are decoded although its large records were not captured',
+  (version) => {
+    const partition = (index: number, records: Buffer) => ({ index, records });
+    const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
+    const frame = keptRequest(produceApi as Api, version, {
+      acks: -1,
+      timeoutMs: 1500,
+      topicData: [
+        {
+          ...(version < 13 ? { name: 'orders' } : { topicId }),
+          partitionData: [
+            partition(0, Buffer.concat([batchOf(7, 900), batchOf(3, 5000)])),
+            partition(4, batchOf(1, 10)),
+          ],
+        },
+      ],
+    });
+    const explain = (name: string, value: string) => (name === 'topicId' && value === topicId ? 'orders' : null);
+    const { fields, endsEarly, recordCount } = decodeRequestTree(produceApi as Api, version, frame, explain);
+    expect(endsEarly).toBe(false);
+    expect(recordCount).toBe(11);
+    expect(at(fields, 'clientId')?.value).toBe('shop');
+    expect(at(fields, 'acks')?.value).toBe('-1');
+    expect(at(fields, 'topicData/0/partitionData/0/records')).toMatchObject({ value: '10 records' });
+    expect(at(fields, 'topicData/0/partitionData/0/records/1')?.value).toBe('3 at 0–2');
+    expect(at(fields, 'topicData/0/partitionData/1/index')?.value).toBe('4');
+    if (version === 13) expect(at(fields, 'topicData/0/topicId')?.meaning).toBe('orders');
+    // Positions refer to the original frame, not to the captured bytes.
+    expect(fields.at(-1)?.to).toBe(frame.size - (version < 9 ? 0 : 1));
+  },
+);
 
-test('a Fetch response shows record counts and error names', () => {
+test('a decoded Fetch response shows record counts and error names', () => {
   const body = {
     responses: [
       {
@@ -84,7 +90,7 @@ test('a Fetch response shows record counts and error names', () => {
   expect(at(fields, 'responses/0/partitions/1/currentLeader/leaderId')?.value).toBe('3');
 });
 
-test('with many small batches, the first ones and all fields after the records are decoded', () => {
+test('fields after a record set are decoded even if only its first 16 batch headers were captured', () => {
   const records = Buffer.concat(Array.from({ length: 40 }, (_, offset) => batchOf(1, 100, offset)));
   const partitions = [
     { partitionIndex: 1, highWatermark: 40, records },

@@ -1,5 +1,5 @@
-// Decodes a request or response into a tree of fields with their byte positions. It handles partly captured frames, in
-// which record data or the end may be missing. Pure.
+// Decodes a request or response into a tree of fields with their byte positions, for the request inspector. The
+// captured frame may be incomplete: its record data or its end may have been left out. Pure.
 
 import type { CapturedFrame, MessageField, MessageTree } from '../../contract/request-views.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
@@ -17,7 +17,10 @@ import { compressionNameOf } from './segment-batches.ts';
 /** Decoding of a message stops after this many fields. */
 export const fieldsShownMax = 3000;
 
-/** Returns an annotation for a field value, such as the name for a topic id. */
+/**
+ * Returns an explanation to show next to a field's value, such as the topic name for a topic id, or null if there is
+ * none.
+ */
 export type FieldExplainer = (name: string, value: string) => string | null;
 
 type List = MessageField[];
@@ -150,7 +153,9 @@ class TreeReader {
     }
   }
 
-  /** Decodes only the batch headers. Record contents are shown on the Messages screen. */
+  /**
+   * Decodes a record set. Only the batch headers are decoded, because record contents are shown on the Messages screen.
+   */
   #records(into: List, name: string, flexible: boolean): void {
     const from = this.#at;
     const size = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();

@@ -19,8 +19,9 @@ export type AbortedTransaction = {
 };
 
 /**
- * Whether a directory name belongs to this partition. The comparison is case-sensitive. On a case-insensitive file
- * system, `orders-0` would collide with `Orders-0`, so the broker names the second directory `orders-00`.
+ * Whether a directory name belongs to this partition. The partition number may have leading zeros: on a
+ * case-insensitive file system, `orders-0` would collide with an existing `Orders-0`, so the broker names it
+ * `orders-00`.
  */
 function isNameOf(name: string, topic: string, partition: number): boolean {
   const digits = name.slice(topic.length + 1);
@@ -111,7 +112,9 @@ export class PartitionFiles {
     });
   }
 
-  /** Returns the cleaner checkpoint, or null if the log has never been compacted. */
+  /**
+   * Returns the offset up to which the log has been compacted, or null if the cleaner checkpoint has no entry for it.
+   */
   cleanedTo(): number | null {
     return this.#checkpoint('cleaner-offset-checkpoint');
   }

@@ -10,7 +10,10 @@ import {
 } from '../../wire/records/record-batch.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 
-/** When a page of batches is listed, CRCs are verified only for the first batches, up to this many bytes in total. */
+/**
+ * The maximum number of bytes whose CRCs `readBatches` verifies in one call. Later batches are listed without a CRC
+ * result.
+ */
 const checkedBytesMax = 16 * 1_048_576;
 const batchBytesMax = 128 * 1_048_576;
 
@@ -39,7 +42,7 @@ export function readBatches(disk: Disk, path: string, position: number, limit: n
   });
 }
 
-/** Scans forward from a file position for the batch that contains an offset. */
+/** Scans forward from the file position `from` to the first batch whose last offset is at least `offset`. */
 export function scanForOffset(
   disk: Disk,
   path: string,
@@ -101,8 +104,8 @@ export function compressionNameOf(batch: RecordBatch): string {
 }
 
 /**
- * Reads only the header of the batch at `position`, so the caller must not access the returned batch's records. Returns
- * an error message if there is no batch.
+ * Reads the header of the batch at `position`, or returns an error message if no valid batch starts there. The caller
+ * must not access the returned batch's records, because they have not been read.
  */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;

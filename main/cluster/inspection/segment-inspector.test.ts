@@ -20,7 +20,7 @@ function batchOf(baseOffset: number, values: readonly string[], compression: Com
   );
 }
 
-/** Writes a segment with two batches, and a preallocated index with one entry for the second. */
+/** Writes a segment with two batches, and a preallocated index whose only entry points to the second batch. */
 function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspector; second: number } {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
@@ -79,7 +79,7 @@ test('batches are listed with their CRC status, and trailing garbage is reported
   expect(inspect.batches(place, 1, 10).problem).toContain('no batch begins at 1');
 });
 
-test('the fields of a batch and of its records cover every byte, compressed or not', async () => {
+test('the decoded fields cover every byte of a batch and its records, with and without compression', async () => {
   const { inspector: inspect, second } = inspector();
   for (const position of [0, second]) {
     const { fields, list, records, bytes, batch } = await inspect.batch({ ...place, position });
@@ -101,7 +101,7 @@ test('a topic name with path traversal is rejected', () => {
   expect(() => inspect.segments({ ...place, topic: '../node-2/orders' })).toThrow('is not a valid topic name');
 });
 
-test('the compaction preview keeps the last record per key and names the superseding offset', async () => {
+test('the compaction preview keeps the last record per key, and shows which offset supersedes each older one', async () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -144,7 +144,7 @@ test('the compaction preview keeps the last record per key and names the superse
   ]);
 });
 
-test('the compaction preview drops aborted records without letting them supersede others', async () => {
+test('the compaction preview drops aborted records, and they do not supersede earlier records', async () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);

@@ -1,5 +1,5 @@
-// Serves the partition pages from the files in the brokers' log directories. This is the entry point of the folder. The
-// inspector neither writes files nor queries brokers, so the pages show what is on disk.
+// Backend for the pages that show a partition's segments, indexes and batches. It reads the files in the brokers' log
+// directories directly and never modifies them, so the pages show exactly what is on disk.
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
@@ -142,8 +142,8 @@ export class SegmentInspector {
   }
 
   /**
-   * Returns the replica's files from the broker's log directory that contains the replica, or from the first log
-   * directory if none does.
+   * Finds the replica's files in the broker's log directories. If no directory has the replica, the result has `exists:
+   * false`.
    */
   #filesOf(brokerId: number, topic: string, partition: number): PartitionFiles {
     const candidates = this.#logDirsOf(brokerId).map(
@@ -180,7 +180,8 @@ export class SegmentInspector {
 }
 
 /**
- * Lists a batch's records, with the buffer that their positions refer to: the batch itself or its decompressed records.
+ * Lists a batch's records with their byte positions. The positions refer to the returned `bytes`, which are the
+ * decompressed records if the batch is compressed.
  */
 function listRecords(batch: RecordBatch): {
   readonly list: readonly StoredRecordView[];

@@ -5,7 +5,7 @@ import { GroupStatusTracker } from './group-progress.ts';
 type Offsets = readonly [committed: number, end: number, start?: number];
 type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boolean | null };
 
-/** Observes a group once per second, and returns its statuses. */
+/** Observes a simulated group once per second, and returns the status after each observation. */
 function observe(seconds: number, offsetsAt: (second: number) => readonly Offsets[], options: Options = {}) {
   const { hasMembers = true, hasUnreadRecord = true } = options;
   const progress = new GroupStatusTracker();
@@ -36,7 +36,7 @@ test('a group that commits every 5 s is reported as caught up although its lag i
   expect(new Set(statuses.slice(10))).toEqual(new Set(['caught-up']));
 });
 
-test('the status is catching-up or falling-behind depending on whether the lag at successive commits shrinks or grows', () => {
+test('a group is catching-up if its lag shrinks from commit to commit, and falling-behind if it grows', () => {
   const statusesAt = (rate: number) => observe(60, (second) => [[lastCommit(second) * rate, 50_000 + second * 100]]);
   expect(new Set(statusesAt(150).slice(10))).toEqual(new Set(['catching-up']));
   expect(new Set(statusesAt(50).slice(10))).toEqual(new Set(['falling-behind']));
@@ -59,12 +59,12 @@ test('a group that commits every two minutes is not reported as stalled once its
   expect(statuses.slice(120)).not.toContain('stalled');
 });
 
-test('a group whose lag is only transaction markers is caught up, and is not reported as stalled before that is checked', () => {
+test('a group whose lag is only transaction markers has no status until that is checked, and is then caught up', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });
 
-test('an active group whose unread records were all deleted is not reported as caught up until it commits again', () => {
+test('an active group whose unread records were deleted is not caught up until it commits again', () => {
   const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
   expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
   expect(statuses[90]).toBe('caught-up');

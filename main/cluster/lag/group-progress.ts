@@ -1,12 +1,13 @@
-// Derives one group's status from successive observations of its offsets. Pure: the caller passes the time.
+// Derives a consumer group's status, such as caught up or stalled, from successive observations of its offsets. Pure:
+// the caller passes the time.
 
 import { isLagMissing, groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 
 /**
- * A group counts as stalled when records have waited without a commit for a multiple of its usual commit interval.
- * These are the minimum and maximum of that time.
+ * A group is stalled if it has unread records but commits nothing for `missedCommits` times its usual commit interval.
+ * That timeout is clamped between `stallMsMin` and `stallMsMax`.
  */
 const stallMsMin = 60_000;
 const stallMsMax = 15 * 60_000;
@@ -24,8 +25,8 @@ const intervalsKept = 5;
 const stoppedAfterMs = 10_000;
 const rewoundForMs = 60_000;
 /**
- * A group counts as caught up if its latest commit covers every record that was produced at least this long before the
- * commit.
+ * A group counts as caught up if its latest commit has reached the end offsets that were observed at least this long
+ * before it.
  */
 const caughtUpWithinMs = 5000;
 const trendMs = 15_000;
@@ -33,9 +34,9 @@ const trendMs = 15_000;
 const observationGapMsMax = 5 * 60_000;
 
 /**
- * Returns whether a partition with lag really has a record that the group has not read, or null if that has not been
- * checked yet. Lag alone does not prove it: transaction markers and aborted records count as lag, and many clients
- * never commit past them.
+ * Returns whether a partition with lag really has an unread record, or null if that has not been checked yet. Lag alone
+ * does not prove it, because transaction markers and aborted records count as lag, and many clients never commit past
+ * them.
  */
 export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 
@@ -46,8 +47,8 @@ type PartitionProgress = { readonly position: number; readonly waitingSinceMs: n
  */
 type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
 /**
- * A group's summed position and lag right after a commit. Trends are computed from these points only, because between
- * commits the lag grows even for a group that keeps up.
+ * The sums of a group's committed offsets and of its lag, sampled right after a commit or while nothing is unread. The
+ * lag trend uses only these samples, because between commits the lag grows even if the group keeps up.
  */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
@@ -62,18 +63,21 @@ export class GroupStatusTracker {
    */
   #pointsKey = '';
   /**
-   * For each of the last few commits, how long records had been waiting before it. The median is the group's usual
-   * commit interval.
+   * For each of the last few commits, how long records had been waiting to be committed. The median serves as the
+   * group's usual commit interval.
    */
   #intervalsMs: number[] = [];
-  /** The times of the last two commits since the group lost its members. */
+  /** The times of the last two commits that were made while the group had no members. */
   #memberlessCommitsMs: number[] = [];
   #emptySinceMs: number | null = null;
   #rewoundAtMs = -Infinity;
   #observedAtMs: number | null = null;
   #lagging: readonly LaggingPartition[] = [];
 
-  /** The partitions whose records have waited long enough that `UnreadRecordCheck` will soon decide the status. */
+  /**
+   * The partitions whose position has not advanced for `stoppedAfterMs` despite lag. The caller should look up whether
+   * they really have unread records, so that `UnreadRecordCheck` has a result before the stall timeout.
+   */
   get waitingPartitions(): readonly GroupPartitionView[] {
     return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
   }
@@ -97,7 +101,7 @@ export class GroupStatusTracker {
     const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
     const partitions = assigned.length > 0 ? assigned : group.partitions;
     const hasCommitted = this.#trackPositions(group, nowMs, hasUnreadRecord);
-    // Skip share groups, which do not commit offsets. For them, a missing position only means that the broker did not
+    // Skip share groups, which never commit offsets. For them, a missing offset only means that the broker did not
     // report it.
     if (group.protocolType !== 'share') this.#trackUncommitted(assigned, nowMs);
     this.#trackMembers(group, hasCommitted, nowMs);
@@ -109,8 +113,8 @@ export class GroupStatusTracker {
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
     const status = this.#status(nowMs, hasUnreadRecord);
     const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing) && !group.uncommittedPartitions;
-    // Do not report "caught up" if records were deleted before the group read them. A stuck consumer would then look
-    // the same as one that has nothing left to read.
+    // Do not report "caught up" if records were deleted before the group read them. Otherwise a stuck consumer would
+    // look like one that has read everything.
     const hasMissedRecords = partitions.some(({ deletedUnread = 0 }) => deletedUnread > 0);
     return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
@@ -121,8 +125,8 @@ export class GroupStatusTracker {
     const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
     const stallMs = Math.min(stallMsMax, Math.max(stallMsMin, missedCommits * intervalMs));
     if (this.#emptySinceMs !== null) {
-      // A group without members is still consuming if it has committed at least twice, as a consumer with manually
-      // assigned partitions does. A single commit may just be an offset reset.
+      // A group without members may still be consuming, through manually assigned partitions. Require two commits as
+      // evidence, because a single commit may just be an offset reset.
       const [first, second] = this.#memberlessCommitsMs;
       const isConsuming = first !== undefined && second !== undefined && nowMs - second < stallMs;
       if (!isConsuming) return nowMs - this.#emptySinceMs >= stoppedAfterMs ? 'stopped' : null;
@@ -143,14 +147,14 @@ export class GroupStatusTracker {
     const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
     const recent = before(caughtUpWithinMs);
     if (last.position >= recent.position + recent.lag) return 'caught-up';
-    // The group is catching up if its lag is lower than at the start of the trend window, or if it has fallen by more
-    // than 10% in the last few seconds. The second test detects the end of a burst sooner.
+    // The group is catching up if its lag is lower than `trendMs` ago, or more than 10% lower than `caughtUpWithinMs`
+    // ago. The second test detects the end of a burst sooner.
     return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
   }
 
   /**
-   * Updates each partition's position and the time since which its records have been waiting. Returns whether any
-   * position advanced.
+   * Updates each partition's committed position, and the time since which it has had lag without advancing. Returns
+   * whether any position advanced.
    */
   #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
     const next = new Map<string, PartitionProgress>();
@@ -166,7 +170,7 @@ export class GroupStatusTracker {
         this.#rewoundAtMs = nowMs;
         this.#points = [];
       }
-      // If retention has deleted unread records of a group without members, keep counting the partition as waiting.
+      // If retention has deleted the unread records of a group without members, still count the partition as lagging.
       // Otherwise the group would appear to have caught up.
       const isAbandoned = members.length === 0 && (partition.deletedUnread ?? 0) > 0;
       const isWaiting = (partition.lag ?? 0) > 0 && (isAbandoned || hasUnreadRecord(partition) !== false);
@@ -180,8 +184,8 @@ export class GroupStatusTracker {
   }
 
   /**
-   * Tracks assigned partitions that have no committed offset. Their consumer may have started at the log end, so only
-   * records that arrive after the partition was first observed count as waiting.
+   * Tracks assigned partitions that have no committed offset. The consumer may have started at the log end, so a
+   * partition counts as lagging only once its log has grown since it was first observed.
    */
   #trackUncommitted(assigned: readonly GroupPartitionView[], nowMs: number): void {
     const next = new Map<string, UncommittedProgress>();

@@ -5,8 +5,8 @@ import { lagHistoryIntervalMs, lagHistorySpanMs, type LagHistoryView } from '../
 
 export const lagHistoryBytesMax = 4 * 1024 * 1024;
 /**
- * The maximum number of history entries (see `Run`), which is divided equally among the groups. It is enough for 83
- * groups to keep a separate entry for each minute of a day.
+ * The total number of history entries (see `Run`), shared equally among the groups. With up to 83 groups, each can have
+ * a separate entry for every minute of the day.
  */
 const runsMax = 120_000;
 const groupsMax = 5000;
@@ -15,8 +15,8 @@ const spanMinutes = lagHistorySpanMs / lagHistoryIntervalMs;
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const runSchema = v.tuple([count, v.pipe(count, v.minValue(1), v.maxValue(spanMinutes)), count, v.picklist([0, 1])]);
 /**
- * A run-length encoded history entry: consecutive minutes in which a group had the same peak lag. An idle group needs
- * only one entry for each time that the app runs.
+ * A run-length encoded history entry: consecutive minutes in which a group had the same peak lag. A group with constant
+ * lag needs only one entry per app session.
  */
 type Run = [firstMinute: number, minutes: number, lag: number, isLowerBound: 0 | 1];
 
@@ -88,12 +88,15 @@ export class LagHistory {
     return Buffer.from(wrap(entries.join(',')));
   }
 
-  /** Drops expired minutes, and minutes in the future, which exist if the system clock was set back. */
+  /**
+   * Drops minutes that are older than 24 hours or lie in the future, and merges entries to stay within `runsMax`.
+   * Future minutes exist if the system clock was set back.
+   */
   #advanceTo(minute: number): void {
     if (minute === this.#minute) return;
     this.#minute = minute;
     const oldest = minute - spanMinutes + 1;
-    // Compute the number of entries that each group may keep, leaving room for one more entry for the current minute.
+    // The number of entries that each group may keep. One is reserved for the current minute.
     const share = Math.floor(runsMax / Math.max(1, this.#groups.size)) - 1;
     for (const [groupId, stored] of this.#groups) {
       const runs = stored.filter((run) => endOf(run) > oldest && run[0] <= minute);
@@ -110,8 +113,8 @@ export class LagHistory {
 }
 
 /**
- * Frees one history entry by merging the two adjacent entries that cover the fewest minutes, keeping the higher lag.
- * Entries with a time gap between them are not merged. If no pair can be merged, the oldest entry is dropped.
+ * Frees one history entry by merging the adjacent pair that covers the fewest minutes. The merged entry keeps the
+ * higher lag. Entries are never merged across a gap in time, and if no pair qualifies, the oldest entry is dropped.
  */
 function mergeShortestPair(runs: Run[]): void {
   let best: { index: number; merged: Run } | null = null;

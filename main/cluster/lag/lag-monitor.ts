@@ -1,5 +1,5 @@
 // Monitors the consumer groups of a local or external cluster. It determines each group's status, stores its lag
-// history, raises alerts for groups that the user watches, and computes on request how far a group is behind in time.
+// history, and raises alerts for the groups that the user watches. On request, it also computes a group's lag in time.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
@@ -19,7 +19,7 @@ export type LagMonitorOptions = {
   readonly clock: Clock;
   readonly view: ClusterViewState;
   readonly client: ClusterClient;
-  /** The client that fetches records. */
+  /** The client that fetches each group's oldest unread records. */
   readonly readingClient: ClusterClient;
   /** Where the lag history and the list of watched groups are stored. If null, they are kept in memory only. */
   readonly files: LagFileLocation | null;
@@ -30,9 +30,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * For a group without members, the oldest unread record is fetched in the background only if the lag is at most this,
- * so that it might consist of transaction markers alone. An abandoned group's unread records are usually old, and old
- * records are expensive for the broker to read.
+ * For a group without members, the background check for unread records runs only up to this lag, which could consist of
+ * transaction markers alone. A larger lag is not checked, because an abandoned group's records are usually old and
+ * expensive for the broker to read.
  */
 const markerLagMax = 10;
 
@@ -44,7 +44,7 @@ export class LagMonitor {
   readonly #retentions: TopicRetentionCache;
   #groups = new Map<string, MonitoredGroup>();
   #openedStore: LagStore | null = null;
-  /** When the oldest unsaved observation was made, or null if there is none. */
+  /** The time of the oldest lag sample that has not been saved to disk, or null if all are saved. */
   #unsavedSinceMs: number | null = null;
   #isRefreshing = false;
   #isStopped = false;
@@ -68,13 +68,13 @@ export class LagMonitor {
     };
   }
 
-  /** Updates the status and lag history of all groups. Call it whenever the cluster is sampled. */
+  /** Updates the status and lag history of all groups. Call it with each new snapshot of the cluster view. */
   observe({ brokers, groups }: Pick<ClusterView, 'brokers' | 'groups'>): void {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    // Assess only the groups whose coordinator is currently reporting. For other groups the view keeps the last known
-    // offsets, which would be mistaken for a stall.
+    // Determine a group's status only while its coordinator delivers fresh offsets. Otherwise the view still holds the
+    // last known offsets, and the group would look stalled.
     const isPolled = view.facts.external === null || view.facts.problem === null;
     const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
     const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
@@ -109,10 +109,7 @@ export class LagMonitor {
     if (this.#unsavedSinceMs !== null) this.#save();
   }
 
-  /**
-   * Opens the lag store on first use, because the cluster id is not known earlier. For a cluster without groups, the
-   * files are never read.
-   */
+  /** Opens the lag store on first use, because the cluster id is not known earlier. */
   get #store(): LagStore {
     return (this.#openedStore ??= new LagStore(this.#options.files, this.#options.view.facts.clusterId));
   }
@@ -130,12 +127,12 @@ export class LagMonitor {
       this.#unsavedSinceMs ??= clock.monotonicMs();
     }
     const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
-      // A failed fetch counts as "has an unread record", so the status then depends on the offsets alone.
+      // If the lookup failed, assume that there is an unread record, so that the status depends on the offsets alone.
       const unread = this.#unread.get(partition);
       return unread === null ? null : unread.kind !== 'none';
     });
     if (status === null || status === state.lastStatus) return status;
-    // Do not raise an alert for a group that was already stopped when the app started.
+    // Do not raise an alert if "stopped" is the group's first known status, for example right after the app starts.
     const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
     if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag));
     state.lastStatus = status;

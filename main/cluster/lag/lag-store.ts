@@ -58,8 +58,7 @@ export class LagStore {
   }
 
   /**
-   * Saves the lag history. A write failure is not thrown, because it must not interrupt a shutdown. Instead, `view`
-   * returns it as a problem.
+   * Saves the lag history. A write failure must not interrupt a shutdown, so it is not thrown but reported by `view`.
    */
   save(): void {
     if (this.#files === null) return;

@@ -1,11 +1,12 @@
-// Computes how far a group is behind in time, and how long its unread records are retained. Pure.
+// Computes a group's lag in time, which is the age of its oldest unread record, and the time left until retention
+// deletes that record. Pure.
 
 import { isLagMissing, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { TopicRetention } from './topic-retention.ts';
 import type { UnreadRecordLookupResult } from './unread-records.ts';
 
-/** A timestamp up to this far in the future is attributed to the difference between two machines' clocks. */
+/** The tolerated clock skew. A record timestamp up to this far in the future is treated as the current time. */
 const clockSkewMsMax = 60_000;
 
 type Sources = {

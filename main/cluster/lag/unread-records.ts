@@ -1,5 +1,5 @@
-// Finds the oldest unread record of a partition by fetching at the group's position. An estimate from offsets and rates
-// would be wrong for compacted and transactional topics, and for topics that are written in bursts.
+// Finds a group's oldest unread record in a partition by fetching at the group's committed offset. Estimating that
+// record's age from offsets and rates would be wrong for compacted, transactional or bursty topics.
 
 import { groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView } from '../../contract/views.ts';
@@ -17,8 +17,8 @@ import { trackTransactions } from '../messages/transactions.ts';
 export type UnreadRecordLookupResult =
   | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number }
   /**
-   * There is no unread record: from the group's position up to `untilOffset`, the log has only transaction markers,
-   * aborted records and offsets removed by compaction.
+   * There is no unread record. Between the group's position and `untilOffset`, every offset is a transaction marker, is
+   * aborted or was removed by compaction.
    */
   | { readonly kind: 'none'; readonly untilOffset: number }
   | { readonly kind: 'failed'; readonly problem: string; readonly isRefused: boolean };
@@ -30,8 +30,8 @@ const resultsMax = 20_000;
 const partitionBytesMax = 16 * 1024;
 const responseBytesMax = 1024 * 1024;
 /**
- * The time limit of one `lookUp` call, after which it sends no further Fetch request. The next call handles the
- * remaining partitions.
+ * After this time, a `lookUp` call sends no further Fetch requests and leaves the remaining partitions to the next
+ * call.
  */
 const lookupMsMax = 5000;
 
@@ -51,7 +51,10 @@ export class OldestUnreadRecordCache {
     this.#clock = clock;
   }
 
-  /** Returns the cached result for the group's position in this partition, or null if there is none. */
+  /**
+   * Returns the cached result for the group's position in this partition, or null if there is none. A `none` result is
+   * ignored once the log has grown.
+   */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
     return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
@@ -89,7 +92,7 @@ export class OldestUnreadRecordCache {
   async #searchTopic(leader: number, topic: string, searches: readonly Search[], deadlineMs: number): Promise<void> {
     const pending = new Set(searches);
     while (pending.size > 0 && this.#clock.monotonicMs() < deadlineMs) {
-      // Take one search per partition for this round, because a Fetch request can list each partition only once.
+      // Fetch only one offset per partition in each round, because a Fetch request can list a partition only once.
       const round = new Map([...pending].map((search) => [search.partition, search]));
       const outcomes = await fetchWithTransactions(this.#client, {
         leader,
@@ -126,8 +129,8 @@ export class OldestUnreadRecordCache {
   }
 
   #keep({ key }: Search, result: UnreadRecordLookupResult): void {
-    // Cache an authorization failure as long as a successful result, because each retry would add a line to the
-    // cluster's authorizer log.
+    // Cache a permanent failure for as long as a success. For example, each retry of a denied fetch would add a line to
+    // the cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
     this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });
@@ -145,8 +148,8 @@ const failure = (problem: string, isRefused = false): UnreadRecordLookupResult =
 });
 
 /**
- * Interprets one fetch of the search for the oldest unread record. Returns the final result, or the offset from which
- * to fetch next.
+ * Interprets one Fetch result in the search for the oldest unread record. Returns the final result, or the offset to
+ * fetch next.
  */
 function nextStep(outcome: FetchOutcome, offset: number): UnreadRecordLookupResult | number {
   if (outcome.kind === 'throttled') return failure('a quota delays the fetch');
