@@ -86,8 +86,8 @@ export class PooledFile {
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isKnownToExist: boolean;
   /**
-   * Counts the writes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. It starts
-   * at 1, because an earlier process may have left unsynced writes.
+   * The number of writes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. The
+   * count starts at 1, because an earlier process may have left unsynced writes.
    */
   #changeCount = 1;
   #syncedChangeCount = 0;

@@ -41,8 +41,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns the largest known epoch that is at most `epoch`, with its end offset, as OffsetsForLeaderEpoch does.
-   * Returns null if `epoch` is negative or newer than every known epoch.
+   * Returns the largest known epoch that is at most `epoch`, with its end offset. Returns null if `epoch` is negative
+   * or newer than every known epoch.
    */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;

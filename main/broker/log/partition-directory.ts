@@ -53,13 +53,13 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #topicIds: TopicIdFile | null;
   readonly #owner: FailureListener;
   /**
-   * Numbers the changes to this directory. A background sync uses these numbers to detect changes that were made while
-   * it ran.
+   * A counter that increases with each change to this directory. A background sync uses it to detect changes that were
+   * made while the sync ran.
    */
   #changeCount = 0;
   /**
-   * The number of the latest unsynced change to partition.metadata and to leader-epoch-checkpoint, or 0 for a file that
-   * is synced.
+   * Tracks which metadata files need a sync. The value is 0 for a synced file, and otherwise `#changeCount` at the time
+   * of the file's last write.
    */
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;

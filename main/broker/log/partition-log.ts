@@ -503,8 +503,8 @@ export class PartitionLog implements FailureListener {
       lastRecordOf: (producerId) => this.#producers.state.lastRecordOf(producerId),
       createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
-        // Evict the compacted range from the tail cache. The cache may still hold aborted records that compaction has
-        // removed from the transaction index, and read_committed consumers would see them as committed.
+        // Evict the compacted range from the tail cache. Compaction removes aborted transactions from the transaction
+        // index, so read_committed consumers would mistake their cached records for committed ones.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#lifecycle.replace(cleaned, sources);
       },

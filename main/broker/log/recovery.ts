@@ -192,8 +192,8 @@ class Recovery {
     }
     return names.filter((name) => {
       if (!name.endsWith(swapSuffix)) return false;
-      // Files are renamed from `.cleaned` to `.swap`, highest offset first. If a `.cleaned` file remains at or below
-      // this file's offset, the renaming was interrupted, so this `.swap` file must be discarded.
+      // A `.swap` file is valid only if the preceding renames from `.cleaned` all finished. A leftover `.cleaned` file
+      // with the same or a lower offset shows that they did not.
       const isFinished = (parseFileNameOffset(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
@@ -242,8 +242,7 @@ class Recovery {
       if (name !== stem + logSuffix) continue;
       const segment = new Segment({ environment, directory, baseOffset, config, names });
       const isIndexed = names.has(stem + offsetIndexSuffix);
-      // As in Kafka, recreate a missing time index as an empty file. Only a missing offset index causes the indexes to
-      // be rebuilt.
+      // As in Kafka, recreate a missing time index as an empty file instead of rebuilding it.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
       // After an unclean shutdown, the last segment is recovered later anyway, so do not rebuild its missing index
       // here. Nor is the missing index reported as a repair, because a new log creates its index files after a delay.

@@ -31,8 +31,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Records why the coordinator is aborting a transaction: a timeout or a new producer instance. By default, the
-   * journal event says that the client ended the transaction.
+   * Stores why the coordinator is aborting a transaction: a timeout or a new producer instance. By default, the journal
+   * event says that the client ended the transaction.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;
