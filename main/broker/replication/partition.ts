@@ -449,8 +449,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // Return before `markPollEvaluated` if the follower is not eligible yet, for example because it is fenced. Its last
-    // fetch can then still add it to the ISR once it becomes eligible.
+    // If the follower is not eligible yet, for example because it is fenced, do not mark its last fetch as checked.
+    // That fetch can then still add it to the ISR once it becomes eligible.
     if (!this.isEligible(follower)) return;
     markPollEvaluated(follower);
     const hasCaughtUp =
