@@ -422,7 +422,7 @@ describe('a log directory failure', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])('a broker survives deleting a topic, and restarts, if a log directory $when', async ({ failsBefore }) => {
+  ])('a broker keeps running and can restart if one of its log directories $when', async ({ failsBefore }) => {
     const cluster = await start(7, 3, 4, 3);
     const victim = 3;
     const disk = cluster.world.disk(victim);
