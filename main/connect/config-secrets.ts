@@ -29,8 +29,8 @@ const unquote = (text: string): string => text.replaceAll(/^["']|["']$/g, '');
  * itself.
  */
 const embeddedSecrets = [
-  // Matches a password in a URL if the password contains an unescaped slash. The lookahead excludes a port number
-  // followed by `/`, `,` or `;`.
+  // Matches a URL password that contains an unescaped slash, as in `mongodb://ann:a/b@db`. The lookahead keeps a port
+  // number from being mistaken for a password.
   /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@[])*:)(?!\d+[/,;])([^\s/?"']*(?<!:)\/(?:(?!:\/\/)[^\s?"',;&])*)(?=@)/g,
   /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@])*:)([^\s/]+)(?=@)/g,
   // Matches a password in a semicolon-separated list, as in SQL Server's URLs. Such a password can contain an

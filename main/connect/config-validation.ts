@@ -18,9 +18,8 @@ const passThroughKeyPrefixes =
   /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
 
 /**
- * Builds the form fields and their errors from a validation response, with secrets redacted. `wasMasked` selects the
- * keys whose values were masked in the editor. Those values are redacted even if the chosen plugin does not define them
- * as passwords.
+ * Builds the form fields and their errors from a validation response, with secrets redacted. `wasMasked` identifies the
+ * keys that the editor showed masked. Their values are redacted even if the plugin does not define them as passwords.
  */
 export function buildValidationForm(
   config: ConnectorConfig,
@@ -70,9 +69,9 @@ export function buildValidationForm(
 }
 
 /**
- * Cleans up the validation errors of one setting. Connect parses a value of the wrong type as null, and the misleading
- * second error about that null is dropped. If the value contains a placeholder, an error that quotes the resolved value
- * is replaced with one that quotes the placeholder.
+ * Cleans up the validation errors of one setting:
+ * - It drops the misleading "Invalid value null" error that Connect adds after a type error.
+ * - If the value contains a placeholder, it rewrites errors that would reveal what the placeholder resolves to.
  */
 function readableErrors(errors: readonly string[], written: string | undefined): readonly string[] {
   const relevant = errors.filter((error, index) => index === 0 || !error.startsWith('Invalid value null for '));

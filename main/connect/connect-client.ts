@@ -45,14 +45,14 @@ export type ConnectRequest = {
 
 /**
  * The time limit for one operation, including its retries. It is below the timeouts of Connect (90 s) and of
- * Highwater's page (30 s), but long enough for the workers to replace a dead leader, which takes 10 s by default.
+ * Highwater's page (30 s). It is above the 10 s that the workers need by default to replace a dead leader.
  */
 const operationMsMax = 25_000;
-/** The timeout of one GET request, which leaves time to try another worker. */
+/** The timeout of one GET request. It is short enough to leave time for trying another worker. */
 const readTimeoutMs = 8000;
 /**
- * A request is not started if less than this much time remains before the deadline. It would probably time out, and
- * after a timeout it is unknown whether a change was applied.
+ * The minimum time that must remain before the deadline to start a request. With less, the request would probably time
+ * out, and leave it unknown whether a change was applied.
  */
 const attemptMsMin = 2000;
 const retryDelayMs = { first: 100, max: 1500 };

@@ -22,7 +22,10 @@ const leaderIsDown = /trying to forward.*(Connection refused|Connect Timeout|NoR
 const groupHasMembers = /tasks haven't stopped completely yet/;
 const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
 
-/** Returns the message of an error response, or null if the response does not come from Connect's REST resources. */
+/**
+ * Returns the message of a Connect error response. Returns null if the body is in another format, for example a proxy's
+ * error page.
+ */
 export function parseConnectErrorMessage(body: string): string | null {
   if (tryParseResponse(responseSchemas.jettyNotFound, body) !== null) return null;
   return tryParseResponse(responseSchemas.message, body)?.message ?? null;

@@ -49,8 +49,8 @@ export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: Co
 }
 
 /**
- * Combines newly entered secrets with the saved ones. A saved secret is sent only to the addresses that it was saved
- * for. If the addresses have changed, this function throws ClusterError, and the user must enter the secret again.
+ * Combines newly entered secrets with the saved ones. Throws ClusterError if a saved secret would be sent to a
+ * different address than it was saved for. The user must then enter the secret again.
  */
 export function resolveConnectAccess(
   settings: ConnectSettings,

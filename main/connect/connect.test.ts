@@ -29,7 +29,7 @@ const open = (access = accessTo()) => createConnectHandlers(() => access, enviro
 const describeConnector = (name: string) => open()['connect.describe']({ name });
 const source = { 'connector.class': 'demo.DemoSource', topic: 'rows' };
 
-describe('state', () => {
+describe('connector state', () => {
   test("the connector list is sorted by name, and each state is derived from the connector's tasks", async () => {
     const { connectors } = await open()['connect.list']({});
     expect(connectors.map(({ name, state }) => `${name}: ${state}`)).toEqual([
@@ -51,7 +51,7 @@ describe('state', () => {
     ['connector failed', 'failed', 'ConnectException: Connection refused'],
     ['a record that the converter cannot read', 'failed', "JsonParseException: Unrecognized token 'line'"],
     ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker runs'],
-  ])('the recorded status "%s" is shown as %s, with its root cause', async (note, state, reason) => {
+  ])('the recorded connector status "%s" is shown as %s, with a reason', async (note, state, reason) => {
     worker.connector('db').status = findRecordedExchange<RecordedConnectorStatus>(note).body;
     worker.connector('db').info.tasks = [];
     const { connector } = await describeConnector('db');
@@ -112,7 +112,7 @@ describe('errors', () => {
     ['during rebalances', '/config'],
     ['forwarding switched off', ''],
     ['leader killed: a write', ''],
-  ])('a change is retried after the recorded response "%s" %s', async (note, path) => {
+  ])('a change is retried after a transient error (recording "%s" %s)', async (note, path) => {
     worker.override(restartRoute, findRecordedExchange(note, path), 1);
     expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
@@ -147,12 +147,15 @@ describe('errors', () => {
     expect([...worker.changes, ...other.changes]).toHaveLength(1);
   });
 
-  test.each(['a/b', '50%', '..', ' '])('the name "%s" is rejected before any request', async (name) => {
-    const refusal = { code: 'BAD_CONNECTOR_NAME' };
-    await expect(open()['connect.create']({ name, config: source, stopped: false })).rejects.toMatchObject(refusal);
-    await expect(open()['connect.delete']({ name, withOffsets: false })).rejects.toMatchObject(refusal);
-    expect(worker.requests).toEqual([]);
-  });
+  test.each(['a/b', '50%', '..', ' '])(
+    'the invalid connector name "%s" is rejected without sending a request',
+    async (name) => {
+      const refusal = { code: 'BAD_CONNECTOR_NAME' };
+      await expect(open()['connect.create']({ name, config: source, stopped: false })).rejects.toMatchObject(refusal);
+      await expect(open()['connect.delete']({ name, withOffsets: false })).rejects.toMatchObject(refusal);
+      expect(worker.requests).toEqual([]);
+    },
+  );
 
   test('the restart of a stopped connector is rejected', async () => {
     await expect(open()['connect.restart']({ name: 'snk', scope: 'all' })).rejects.toThrow('snk is stopped');
@@ -270,7 +273,7 @@ describe('passwords', () => {
     ]);
   });
 
-  test('validation reports a single error for a value of the wrong type, and reports misspelled keys', async () => {
+  test('validation reports a value of the wrong type with exactly one error, and lists unknown keys', async () => {
     const recording = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, recording);
     const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
@@ -313,7 +316,7 @@ describe('offsets', () => {
   });
 });
 
-test('the connection test names the missing certificate authority or login of a secured worker', async () => {
+test('the connection test of a secured worker reports a missing CA certificate or login', async () => {
   const { authority, broker } = await getTestCertificates();
   await worker.stop();
   worker = await FakeConnectWorker.start({ cert: broker.certificate, key: broker.privateKey });

@@ -1,5 +1,5 @@
-// Lists and describes connectors. Even for a single connector it reads the expanded connector list, because every other
-// request for a config fails during a rebalance or hangs while Kafka is down.
+// Lists and describes connectors. It always reads the expanded connector list, even to describe one connector.
+// Connect's other ways to read a config fail during a rebalance, or hang while Kafka is down.
 
 import type { ConnectOverview, ConnectorDetails, ConnectorPlugin, ConnectorView } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -25,8 +25,8 @@ export class ConnectorReader {
     const deadlineMs = this.#client.deadline();
     const { cluster, connectors } = await this.#read(deadlineMs);
     const views = Array.from(connectors, async ([name, connector]): Promise<ConnectorView> => {
-      // In the connector list, only stack traces can quote a secret. Skip reading the plugin definitions for a
-      // connector without a trace.
+      // The plugin definitions are needed only to redact stack traces, so pass an empty config for a connector that has
+      // none.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
       return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));
@@ -75,7 +75,7 @@ export class ConnectorReader {
     // Also fetch the plain list of names, because the expanded list omits connectors that have no status yet.
     const [names, root] = await Promise.all([
       client.get('/connectors', responseSchemas.names, deadlineMs),
-      // Tolerate a refusal of the root path, because a proxy or an authorizer may allow only the `/connectors` paths.
+      // Ignore a failure of `GET /`, because a proxy or an authorizer may allow only the `/connectors` paths.
       client.get('/', responseSchemas.root, deadlineMs).catch(nullIfRefused),
     ]);
     const sorted = names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));

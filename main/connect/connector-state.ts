@@ -13,8 +13,8 @@ import { isWorkerResponsive } from './worker-health.ts';
 const rootCauseLengthMax = 500;
 
 /**
- * Returns the last `Caused by:` of a Java stack trace, because the first line often reports only that the connector's
- * error tolerance was exceeded.
+ * Returns the root cause of a Java stack trace: its last `Caused by:`, or its first exception if there is none. The
+ * first exception often says only that the connector's error tolerance was exceeded.
  */
 export function extractRootCause(trace: string): string {
   // Causes of suppressed exceptions are indented, and are therefore skipped.
@@ -69,7 +69,10 @@ export function buildConnectorView(
   };
 }
 
-/** A status is stale if its worker fails the health check, or if no configured worker passes it. */
+/**
+ * Whether a status from this worker may be out of date, because the worker fails its health check. If the worker is not
+ * among the configured addresses, the status is stale only if all configured workers fail.
+ */
 function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));
   return own === undefined ? !workers.some(isWorkerResponsive) : !isWorkerResponsive(own);

@@ -22,9 +22,9 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * The codes of connection and login errors, whose messages are not redacted. They never quote a config. Redacting them
- * would also do harm: without a connection the plugin's definitions cannot be read, so every value counts as a secret,
- * and masking a value such as `1` would garble the worker's address.
+ * The codes of connection and login errors. Their messages never quote a config, so they are not redacted. Redaction
+ * would garble them: without a connection, every config value counts as a secret, so even a `1` in the worker's address
+ * could be masked.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
@@ -148,8 +148,8 @@ export class ConnectorWriter {
   }
 
   /**
-   * Throws ClusterError if the new config would reveal a stored password. That happens when a key is a password only
-   * according to the old plugin's definitions, and the plugin is replaced while the key keeps its value.
+   * Throws ClusterError if changing a connector's plugin would unmask a stored password. That happens if the config
+   * keeps a key that only the old plugin defines as a password.
    */
   async #rejectExposedPasswords(stored: ConnectorConfig, config: ConnectorConfig, deadlineMs: number): Promise<void> {
     const [before, after] = await Promise.all([
@@ -219,8 +219,8 @@ export class ConnectorWriter {
     config: ConnectorConfig,
     wasMasked: SecretKeyPredicate = () => false,
   ): Promise<string> {
-    // Read the plugin's definitions, which redaction needs, before sending the request. If the request timed out, no
-    // time would be left to read them.
+    // Read the plugin's definitions first. They are needed to redact an error, and after a timeout there would be no
+    // time left to read them.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
       return await this.#client.request(request);

@@ -12,14 +12,17 @@ export type SecretConfigKeys = {
   readonly isSecret: SecretKeyPredicate;
   /** The keys that a plugin defines as PASSWORD. */
   readonly passwords: ReadonlySet<string>;
-  /** The plugins whose definitions could not be read. All their settings are treated as secret. */
+  /** The plugins whose definitions could not be read. All their plugin-specific settings are treated as secret. */
   readonly unreadPlugins: readonly string[];
 };
 
 /** Keys that Connect itself defines, none of which is a password. */
 const frameworkKey =
   /^(?:name|connector\.class|tasks\.max|topics?|topics\.regex|transforms|predicates|(?:key|value|header)\.converter|errors\..+|(?:transforms|predicates)\.[^.]+\.type)$/;
-/** Matches a key that names a nested plugin, and captures the prefix of that plugin's own keys. */
+/**
+ * Matches a key that selects a transformation, predicate or converter. It captures the prefix of that plugin's
+ * settings, such as `transforms.a` in `transforms.a.type`.
+ */
 const nestedPluginKey = /^((?:transforms|predicates)\..+)\.type$|^((?:key|value|header)\.converter)$/;
 
 /** How long a plugin's definitions are cached. They expire because the plugin can be upgraded. */
@@ -38,10 +41,9 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // A key such as `transforms.a.target.type` can name the plugin of the alias `a.target`, or be the setting
-      // `target.type` of the alias `a`. Accept an alias with a dot only if it is listed in `transforms` or
-      // `predicates`. Accept any other alias even if it is not listed, because a disabled transformation keeps its
-      // passwords in the config.
+      // `transforms.a.target.type` is ambiguous: it may select the plugin of the alias `a.target`, or be a setting of
+      // the alias `a`. An alias with a dot therefore counts only if `transforms` or `predicates` lists it. Other
+      // aliases always count, because a disabled transformation may still have passwords in the config.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

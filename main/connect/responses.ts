@@ -42,7 +42,7 @@ const validation = v.object({
   groups: v.array(v.string()),
   configs: v.array(
     v.object({
-      // A plugin can report an error for a key that it does not define.
+      // Null if the plugin reports an error for a key that it does not define.
       definition: v.nullish(definition, null),
       value: v.nullish(
         v.object({

@@ -1,4 +1,4 @@
-// Tests each address of a Connect cluster, and names the setting to fix if it fails.
+// Tests each worker address of a Connect cluster. For an address that fails, the result says which setting to fix.
 
 import type { ConnectCheck } from '../contract/connect-views.ts';
 import { explainUnreachable } from '../registry/client/registry-causes.ts';

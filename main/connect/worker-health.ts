@@ -9,8 +9,8 @@ import { classifyErrorResponse, parseConnectErrorMessage } from './connect-error
 /** The timeout of a health request. It must exceed 10 s, because an unhealthy worker takes that long to respond. */
 const checkTimeoutMs = 12_000;
 /**
- * How long a caller waits for a health check. A slower check continues in the background, and later callers get its
- * result.
+ * The longest time that a caller waits for a health check. A slower check continues in the background, and its result
+ * is kept for later callers.
  */
 const waitMs = 3000;
 

@@ -67,7 +67,6 @@ export function buildAclEntries(request: AclRequest): readonly AclView[] {
       return onTopic(['All']);
     case 'single': {
       const { operation, resourceType, permission } = request.single;
-      // The cluster resource always has the same fixed name.
       const name = resourceType === 'cluster' ? clusterResourceName : topic;
       const pattern = isPrefix && name.trim() !== '*' && resourceType !== 'cluster' ? 'prefixed' : 'literal';
       return entries(resourceType, name, [operation], pattern).map((entry) => ({ ...entry, permission }));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { endpointEffect } from './changes.ts';
 
-test('endpointEffect() classifies a validateOnly request as harmless and an unclean election as a loss', () => {
+test('endpointEffect() returns "none" for a validateOnly request and "loss" for an unclean election', () => {
   expect(endpointEffect('topic.alterConfigs', { validateOnly: true })).toBe('none');
   expect(endpointEffect('topic.alterConfigs', { validateOnly: false })).toBe('loss');
   expect(endpointEffect('topic.electLeaders', { unclean: false })).toBe('change');

@@ -11,8 +11,8 @@ import type { ClusterEndpoint } from './contract.ts';
 export type EndpointEffect = 'none' | 'change' | 'loss';
 
 /**
- * The effect of each endpoint. The type requires an entry for every endpoint, because a read-only connection rejects an
- * endpoint that has no entry.
+ * The effect of each cluster endpoint. The type requires an entry for every endpoint, so that a new one cannot be
+ * forgotten.
  */
 const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
@@ -104,7 +104,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'connect.resetOffsets': 'loss',
   'quorum.describe': 'none',
   'quorum.events': 'none',
-  // A rehearsal changes only its own temporary clone.
+  // An outage rehearsal runs on a temporary clone, so it does not change this cluster.
   'rehearsal.start': 'none',
   'rehearsal.cancel': 'none',
   'rehearsal.get': 'none',
@@ -113,8 +113,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'samples.group': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
-  // The remaining endpoints exist only on local clusters, which users break on purpose. None of these endpoints is
-  // therefore classified as a `loss`.
+  // The remaining endpoints exist only on local clusters. Users break those on purpose, so none of these counts as a
+  // `loss`.
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',
@@ -175,8 +175,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
 };
 
 /**
- * Returns the effect of a request, or null for an unknown endpoint. Whatever the endpoint, an input with `validateOnly`
- * has the effect `none`, and otherwise an input with `unclean` has the effect `loss`.
+ * Returns the effect of a request, or null for an unknown endpoint. The input can override the table: `validateOnly:
+ * true` gives `none`, and otherwise `unclean: true` gives `loss`.
  */
 export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };

@@ -1,5 +1,5 @@
-// The client side of the contract, shared by the page, the command line and MCP. It matches responses to requests and
-// pushes to subscribers. Pure: the transport passes messages in and out.
+// The client side of the engine's API, shared by the page, the command line and MCP. It matches responses to requests,
+// and delivers pushed messages to subscribers. It does no I/O: the caller provides the transport.
 
 import type { Bridge, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
 
@@ -20,8 +20,8 @@ export class ContractClient implements Bridge {
   #lastId = 0;
 
   /**
-   * `send` may throw to reject a request. `toError` converts an error response into the Error with which the request is
-   * rejected.
+   * `send` transmits a message, and may throw to make a request fail. `toError` converts an error response into the
+   * error that the caller receives.
    */
   constructor(send: (message: ClientMessage) => void, toError: (refusal: ErrorResponse) => unknown) {
     this.#send = send;

@@ -22,7 +22,7 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
   ].join(', ');
 }
 
-/** Formats a clone note, followed by up to `subjectsMax` of the topics, groups or brokers that it concerns. */
+/** Formats a note about how a clone differs from its source, followed by up to `subjectsMax` of the affected names. */
 export function describeNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
   if (subjects.length === 0) return text;
   const hidden = subjects.length - subjectsMax;

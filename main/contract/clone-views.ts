@@ -1,5 +1,4 @@
-// Types for cloning a cluster. A clone is a local cluster that is built from another cluster's brokers, topics and
-// groups. Its plan is plain JSON.
+// Types for cloning a cluster. A clone is a local cluster that copies another cluster's brokers, topics and groups.
 
 import type { ConfigValues } from './cluster-shape.ts';
 
@@ -8,7 +7,7 @@ export const defaultCloneMegabytesPerSecond = 10;
 
 export type ClonePlan = {
   readonly brokers: readonly CloneBroker[];
-  /** The settings of every broker. */
+  /** The broker settings, which are the same for all brokers of the clone. */
   readonly settings: ConfigValues;
   /** Includes the internal topics. */
   readonly topics: readonly CloneTopic[];
@@ -41,25 +40,28 @@ export type CloneGroup = {
 export type CloneNote = {
   readonly kind: 'left-out' | 'changed' | 'not-read';
   readonly text: string;
-  /** The topics, groups, brokers or subjects concerned. Empty if the note concerns the whole cluster. */
+  /** The affected topics, groups, brokers or schema subjects. Empty if the note applies to the whole cluster. */
   readonly subjects: readonly string[];
 };
 
 /** The contents of a clone, before or after it is built. */
 export type CloneSummary = Pick<ClonePlan, 'isReduced' | 'notes'> & {
   readonly brokers: readonly CloneBroker[];
-  /** The names of the topics. Internal topics are excluded from this list and from the `partitions` count. */
+  /**
+   * The names of the topics. Internal topics and `_schemas` are excluded from this list and from the `partitions`
+   * count.
+   */
   readonly topics: readonly string[];
   readonly partitions: number;
   readonly groups: number;
-  /** Null if the clone has no schema registry. */
+  /** The number of schema subjects, or null if the clone has no schema registry. */
   readonly subjects: number | null;
 };
 
 export type CloneReport = CloneSummary & {
   readonly bootstrap: string;
   readonly schemaRegistryUrl: string | null;
-  /** Null if no records were requested. */
+  /** The result of copying records, or null if the user did not ask for records. */
   readonly records: { readonly copied: number; readonly skipped: number; readonly warnings: readonly string[] } | null;
 };
 
@@ -69,5 +71,5 @@ export type CloneProgress = { readonly text: string; readonly done: number; read
 export type CloneJobView =
   | { readonly state: 'running'; readonly progress: CloneProgress }
   | { readonly state: 'complete'; readonly report: CloneReport }
-  /** Cloning was cancelled or failed. If `canResume` is false, the incomplete clone has been deleted. */
+  /** Cloning was cancelled or failed. If `canResume` is false, the user must start over. */
   | { readonly state: 'stopped'; readonly problem: string; readonly canResume: boolean };

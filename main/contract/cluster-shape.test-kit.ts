@@ -85,7 +85,10 @@ export function topicShape(
   };
 }
 
-/** Builds a group with one member that has read all of `topics`. `__consumer_offsets` has three partitions. */
+/**
+ * Builds a group with one member that has consumed all records of `topics`. Its coordinator is chosen as if
+ * `__consumer_offsets` had three partitions.
+ */
 export function groupShape(
   groupId: string,
   topics: readonly ShapeTopic[],

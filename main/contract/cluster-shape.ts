@@ -1,7 +1,7 @@
-// A cluster's "shape" is a snapshot of the state that a Kafka client can read: brokers, quorum, topics and groups. A
-// shape is plain JSON. It is the input of the health check, the outage prediction, cloning and comparing.
+// A cluster's "shape" is a snapshot of the state that a Kafka client can read: brokers, quorum, topics and groups. It
+// is plain JSON, and is the input for health checks, outage predictions, clones and comparisons.
 //
-// Null always means "not known", never "none", unless a field documents otherwise. `gaps` explains why data is missing.
+// Null means "unknown" unless a field documents another meaning. `gaps` explains why data is missing.
 
 export type ClusterShape = {
   readonly clusterId: string | null;
@@ -88,9 +88,12 @@ export type ShapeTopic = {
   readonly isInternal: boolean;
   /** The settings that are set on the topic itself. */
   readonly explicitSettings: ConfigValues | null;
-  /** The value in force of every setting, whether it comes from the topic, the broker or Kafka's default. */
+  /** The effective value of every setting, whether it comes from the topic, the broker or Kafka's default. */
   readonly effectiveSettings: ConfigValues | null;
-  /** The effective `min.insync.replicas`. It may exceed the replication factor, which then caps it. */
+  /**
+   * The configured `min.insync.replicas`, including inherited values. If it exceeds the replication factor, Kafka uses
+   * the replication factor instead.
+   */
   readonly minInSyncReplicas: number | null;
   /** The effective `unclean.leader.election.enable`. */
   readonly allowsUncleanElection: boolean | null;
@@ -102,13 +105,13 @@ export type ShapePartition = {
   readonly partition: number;
   /** −1 if the partition is offline. */
   readonly leader: number;
-  /** In assignment order. During a move, this includes the replicas that are being added and removed. */
+  /** The replicas in assignment order. During a reassignment, this includes those that are being added and removed. */
   readonly replicas: readonly number[];
   readonly inSyncReplicas: readonly number[];
   /** Null if the cluster does not offer DescribeTopicPartitions, or if that request failed. */
   readonly eligibleLeaderReplicas: readonly number[] | null;
   readonly lastKnownEligibleReplicas: readonly number[] | null;
-  /** The reassignment in progress, or null if there is none. */
+  /** The reassignment in progress. Null if there is none, or if reassignments could not be listed. */
   readonly move: { readonly adding: readonly number[]; readonly removing: readonly number[] } | null;
   readonly logStartOffset: number | null;
   readonly highWatermark: number | null;
@@ -127,7 +130,7 @@ export type ShapeGroup = {
   /** The group's partition of `__consumer_offsets`. */
   readonly coordinatorPartition: number | null;
   readonly memberCount: number | null;
-  /** Every topic that the members subscribe to or are assigned, or for which the group has offsets. Sorted. */
+  /** The topics in `subscribedTopics`, plus those for which the group has offsets. Sorted by name. */
   readonly topics: readonly string[];
   /** The topics that the current members subscribe to or are assigned. Sorted. */
   readonly subscribedTopics: readonly string[];
@@ -144,7 +147,7 @@ export type ShapeOffset = { readonly topic: string; readonly partition: number; 
  * others are present.
  */
 export type ShapePart =
-  /** Topics that are missing from the shape altogether. */
+  /** Entire topics may be missing from the topic list. */
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -154,7 +157,7 @@ export type ShapePart =
   | 'moves'
   | 'log-dirs'
   | 'offsets'
-  /** Groups that are missing from the shape altogether. */
+  /** Entire groups may be missing from the group list. */
   | 'groups'
   | 'group-members'
   | 'group-offsets';
@@ -166,6 +169,6 @@ export type ShapePart =
 export type ShapeGap<Part extends string = ShapePart> = {
   readonly part: Part;
   readonly reason: string;
-  /** The topics, groups or brokers (`broker 2`) concerned. Empty if the gap concerns the whole cluster. */
+  /** The affected topics, groups or brokers, such as `orders` or `broker 2`. Empty if the whole cluster is affected. */
   readonly subjects: readonly string[];
 };

@@ -3,7 +3,7 @@
 export type ClusterDifference = {
   readonly kind: 'topic' | 'subject';
   readonly name: string;
-  /** For example `exists`, `partitions`, the name of a setting, or `latest schema`. */
+  /** The property that differs, such as `exists`, `partitions`, `latest schema` or the name of a setting. */
   readonly property: string;
   readonly first: string;
   readonly second: string;
@@ -19,8 +19,8 @@ export type ComparisonGap = {
 export type ClusterComparison = {
   readonly differences: readonly ClusterDifference[];
   readonly notCompared: readonly ComparisonGap[];
-  /** The number of distinct topic names across both clusters. */
+  /** The number of distinct topic names that were compared. */
   readonly topics: number;
-  /** The number of distinct subject names across both clusters, or null unless both have a schema registry. */
+  /** The number of distinct subject names that were compared, or null unless both schema registries could be read. */
   readonly subjects: number | null;
 };

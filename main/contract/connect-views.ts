@@ -1,4 +1,5 @@
-// Settings and views of a Kafka Connect cluster. No view contains a password: the engine masks them first.
+// Types for the settings and state of a Kafka Connect cluster. The engine masks passwords before it sends any state to
+// a client.
 
 import type { RegistrySettings } from './registry-settings.ts';
 
@@ -27,14 +28,17 @@ export type ConnectorConfig = Readonly<Record<string, string>>;
 export type ConnectWorkerView = {
   readonly url: string;
   /**
-   * `slow` means that the health check is still in progress. `unchecked` means that the worker responds but has no
-   * health endpoint, as before Kafka 3.9.
+   * `slow` means that the health check is still in progress. `unchecked` means that the worker responds, but denies
+   * access to its health endpoint or has none (before Kafka 3.9).
    */
   readonly health: 'healthy' | 'unchecked' | 'slow' | 'unhealthy' | 'unreachable';
   readonly problem: string | null;
 };
 
-/** The single state of a connector, derived from its instance, its tasks and the health of their workers. */
+/**
+ * The overall state of a connector, derived from the states of the connector instance and its tasks, and from the
+ * health of their workers.
+ */
 export type ConnectorState =
   | 'running'
   | 'degraded'
@@ -64,12 +68,15 @@ export type ConnectorView = {
   readonly type: 'source' | 'sink' | 'unknown';
   readonly className: string | null;
   readonly state: ConnectorState;
-  /** Why the connector is in this state. For a failure, it is the root cause. Null if the state needs no reason. */
+  /**
+   * An explanation of the state, such as the root cause of a failure. Null if the connector is running, paused or
+   * stopped.
+   */
   readonly reason: string | null;
   /** Null until Connect reports a status. */
   readonly instance: ConnectorOrTaskView | null;
   readonly tasks: readonly ConnectorOrTaskView[];
-  /** The topics that the config names. */
+  /** The topics listed in the connector's `topics`, `topic` or `kafka.topic` setting. */
   readonly topics: readonly string[];
   /** The consumer group of a sink. */
   readonly groupId: string | null;
@@ -87,7 +94,7 @@ export type ConnectOverview = {
 
 export type ConnectorDetails = Omit<ConnectOverview, 'connectors'> & {
   readonly connector: ConnectorView;
-  /** Null until Connect reports the connector's status. */
+  /** The connector's config with secrets masked. Null until Connect reports a status for the connector. */
   readonly config: ConnectorConfig | null;
   /** Explains why config values other than passwords had to be masked, or null if only passwords are masked. */
   readonly maskingNote: string | null;
@@ -114,7 +121,7 @@ export type ConfigField = {
 };
 
 export type ConfigValidation = {
-  /** In the order of the form: the plugin's own settings first, then Connect's groups. */
+  /** The fields in display order: the plugin's own settings first, then Connect's common settings. */
   readonly fields: readonly ConfigField[];
   /** Keys that the plugin does not define. Connect accepts them without a warning. */
   readonly unknownKeys: readonly { readonly name: string; readonly suggestion: string | null }[];

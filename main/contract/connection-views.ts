@@ -98,8 +98,8 @@ export function canReuseSavedSecrets(before: SecretDestination, now: SecretDesti
 }
 
 /**
- * Returns the party that receives the secret: the token endpoint for an OAuth client secret, and the cluster for a
- * password. An AWS secret key is never sent.
+ * Identifies who receives the secret: the OAuth token endpoint, the cluster, or nobody in the case of an AWS secret
+ * key.
  */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';

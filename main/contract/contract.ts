@@ -121,7 +121,7 @@ export type PushPayloads = {
   readonly 'probe.progress': ProbeView;
   readonly 'producers.measurement': PresetBenchmarkView;
   readonly 'rehearsal.progress': RehearsalProgress;
-  /** Requests from clients to brokers. Brokers report them only while this channel has a subscriber. */
+  /** Requests from clients to brokers. Brokers report requests only while a `requests.*` channel has a subscriber. */
   readonly 'requests.clients': RequestsPush;
   /** Requests between brokers. */
   readonly 'requests.brokers': RequestsPush;
@@ -166,7 +166,8 @@ export type HostMessage =
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
 
 /**
- * The interface of a client, whatever its transport. New features add endpoints and channels, never methods here.
+ * The interface through which a client calls the engine, over any transport. To add a feature, add an endpoint or a
+ * channel rather than a method here.
  */
 export type Bridge = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;

@@ -6,12 +6,14 @@ import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { RehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView } from './views.ts';
 
-/** A drill in the library, as shown on its card. */
+/** A drill (a scripted failure scenario), as listed on the Drills screen. */
 export type DrillSummary = {
   readonly name: string;
   readonly title: string;
   readonly teaches: string;
-  /** Describes the drill without answering its questions. Null if the file has no `situation`. */
+  /**
+   * A description of the drill that does not give away the answers to its questions. Null if the drill file has none.
+   */
   readonly situation: string | null;
   readonly story: string;
   readonly level: 'first' | 'basic' | 'advanced';
@@ -40,7 +42,7 @@ export type DrillStepRecord = {
   /** Null while the step is running. */
   readonly endMs: number | null;
   readonly outcome: 'running' | 'done' | 'failed';
-  /** Details of the step: the broker that a role resolved to, what the step observed, or why it failed. */
+  /** Details of the step, such as which broker was the leader that it targeted, what it observed, or why it failed. */
   readonly detail: string;
   /** The broker that the step acted on. */
   readonly brokerId: number | null;
@@ -58,9 +60,12 @@ export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
-  /** Keyed by the drill's topic names. Absent in runs saved by earlier Highwater versions. */
+  /**
+   * The offsets of each topic, keyed by the topic's name in the drill file. Absent in runs saved by earlier Highwater
+   * versions.
+   */
   readonly topics?: Readonly<Record<string, TopicSample>>;
-  /** The brokers whose link to clients has a bandwidth limit, by id. Absent if there are none. */
+  /** Traffic of the brokers whose bandwidth to clients is limited, by broker id. Absent if there are none. */
   readonly links?: Readonly<Record<string, BrokerLinkSample>>;
 };
 
@@ -71,8 +76,8 @@ export type BrokerLinkSample = {
 };
 
 /**
- * A topic's offsets, summed over its partitions. A partition without a leader counts with its last known offsets. The
- * difference between the two is the number of records not yet replicated.
+ * A topic's log end offsets and high watermarks, each summed over its partitions. Their difference is the number of
+ * records that are not replicated yet. For a partition without a leader, the last known offsets are used.
  */
 export type TopicSample = { readonly logEndOffset: number; readonly highWatermark: number };
 
@@ -97,7 +102,7 @@ export type ProducerSample = {
 export type GroupSample = {
   readonly consumed: number;
   readonly consumedPerSecond: number;
-  /** Sum of log end offset minus position over all partitions. Null while a log end offset is unknown. */
+  /** The high watermark minus the group's position, summed over all partitions. Null if unknown. */
   readonly lag: number | null;
   readonly members: number;
 };
@@ -136,7 +141,7 @@ export type ClientTimelineEvent = {
   readonly untilMs: number;
 };
 
-/** An interval in which a client could not write or read, according to its own history. */
+/** An interval in which a drill client could not write or read, as observed by that client. */
 export type ClientOutage = {
   readonly client: string;
   readonly kind: 'writes' | 'reads';
@@ -158,21 +163,21 @@ export type ElectionRecord = {
   readonly decidedAtMs: number;
   /** Time from the fault until it was detected: the broker was fenced, or a voter requested pre-votes. */
   readonly detectionMs: number | null;
-  /**
-   * Duration of the quorum vote. Null for a partition election. If the active controller died too, that election has
-   * its own record.
-   */
+  /** The duration of a quorum election's vote. Null for a partition leader election. */
   readonly voteMs: number | null;
   /** Time from the decision until the new leader applied it. */
   readonly metadataMs: number | null;
-  /** Time from the new leader taking over until a producer first got a response from it, even an error. */
+  /** Time from the new leader taking over until it first acknowledged or rejected a write. */
   readonly discoveryMs: number | null;
   /**
-   * Time from the first write rejected for too few in-sync replicas to the first acknowledgement. Null if no write was
-   * rejected. Absent in runs saved by earlier Highwater versions.
+   * Time from the first write that was rejected for too few in-sync replicas until the first acknowledgement. Null
+   * unless both occurred. Absent in runs saved by earlier Highwater versions.
    */
   readonly refusedMs?: number | null;
-  /** Time from the fault to the first acknowledgement. */
+  /**
+   * Time from the fault until the first acknowledged write. For a quorum election, or if no write was acknowledged, it
+   * ends when the new leader took over.
+   */
   readonly totalMs: number | null;
 };
 
@@ -196,7 +201,7 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /** The group id used in the cluster and its journal. Absent in runs saved by earlier Highwater versions. */
+  /** The group's actual id in the cluster. Absent in runs saved by earlier Highwater versions. */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
@@ -232,8 +237,8 @@ export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 export type LedgerRecord = {
   readonly bucket: LedgerOutcome;
   /**
-   * The number that the drill's producer gave the record. For a user program under test, it is the offset of the input
-   * record.
+   * The record's sequence number in the drill's producer. When a user's program is tested, it is the offset of the
+   * input record.
    */
   readonly number: number;
   readonly partition: string;
@@ -262,12 +267,15 @@ export type LedgerCounts = {
   readonly once: number;
   readonly twice: number;
   readonly lost: number;
-  /** The number of lost records that had been acknowledged to the client, or whose offsets the client had committed. */
+  /**
+   * The number of lost records that the client believed to be safe: their write was acknowledged, or their offset was
+   * committed.
+   */
   readonly lostAcknowledged: number;
   readonly unknown: number;
 };
 
-/** The number of records with each outcome, plus the full history of the first few records with each outcome. */
+/** The accounting of one client's records: a count for each outcome, and the full history of a few example records. */
 export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] };
 
 export type ExpectationResult = {
@@ -288,7 +296,10 @@ export type AnsweredQuestion = DrillQuestion & {
 /** A timeout that affected the run and was shorter than Kafka's default. */
 export type ShortenedTimeout = { readonly setting: string; readonly defaultMs: number };
 
-/** The charts of a verdict. `records` shows the ledgers, and the others are plotted over time. */
+/**
+ * The charts that can illustrate a drill's result. `records` counts the written, duplicated and lost records, and the
+ * others are time series.
+ */
 export const drillChartKinds = ['writes', 'reads', 'latency', 'lag', 'offsets', 'bandwidth', 'records'] as const;
 export type DrillChartKind = (typeof drillChartKinds)[number];
 
@@ -298,7 +309,7 @@ export type DrillVerdict = {
   readonly summary: string;
   /** The lesson stated in the drill file. Absent in runs saved by earlier Highwater versions. */
   readonly teaches?: string;
-  /** The chart that the verdict leads with. Absent unless the drill file names one. */
+  /** The chart to show first. Absent unless the drill file names one. */
   readonly chart?: DrillChartKind;
   /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
@@ -312,8 +323,8 @@ export type DrillVerdict = {
   /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
   /**
-   * The record accounting of each producer and user program. Empty if the logs could not be read back. Absent in runs
-   * saved by earlier Highwater versions.
+   * For each producer and user program, how many records were written once, duplicated or lost. Empty if the logs could
+   * not be read back. Absent in runs saved by earlier Highwater versions.
    */
   readonly ledgers?: readonly Ledger[];
   /** Kafka guarantees that were violated during the run. */
@@ -321,9 +332,15 @@ export type DrillVerdict = {
   readonly questions: readonly AnsweredQuestion[];
   /** Absent in runs saved by earlier Highwater versions. */
   readonly shortTimeouts?: readonly ShortenedTimeout[];
-  /** Null unless the drill is an incident. Absent in runs saved by earlier Highwater versions. */
+  /**
+   * The result of the user's diagnosis if the drill is an incident exercise, and otherwise null. Absent in runs saved
+   * by earlier Highwater versions.
+   */
   readonly incident?: IncidentReport | null;
-  /** Present only if the run rehearses a predicted outage on a clone. */
+  /**
+   * How the run compared with the prediction. Present only if the run tested a predicted outage on a clone of a
+   * cluster.
+   */
   readonly rehearsal?: RehearsalResult;
 };
 

@@ -2,7 +2,7 @@
 
 import type { ClusterShape, ConfigValues } from './cluster-shape.ts';
 
-/** The display name of each health check by id, starting with the checks that find the most harmful problems. */
+/** The display name of each health check, by id. The checks for the most harmful problems come first. */
 export const checkNames = {
   'unsafe-to-stop': 'Brokers that are not safe to stop',
   'single-replica': 'Topics with one replica',
@@ -24,9 +24,10 @@ export const checkNames = {
 export type CheckId = keyof typeof checkNames;
 
 /**
- * The levels, from the most harmful to the least. `critical` means that harm is being done now, or that one failure
- * takes data offline or stops a whole cluster function. `warning` means that one failure stops writes, or that harm is
- * approaching. `info` is harmful only under conditions that a client cannot see.
+ * The severity levels, highest first:
+ * - `critical`: harm is being done now, or one failure would take data offline or stop a whole cluster function.
+ * - `warning`: one failure would stop writes, or harm is approaching.
+ * - `info`: the risk depends on conditions that a Kafka client cannot see.
  */
 export const findingLevels = ['critical', 'warning', 'info'] as const;
 export type FindingLevel = (typeof findingLevels)[number];
@@ -54,7 +55,7 @@ export type Finding = {
 
 export type Affected = {
   readonly topics: readonly string[];
-  /** As `topic-partition`. Empty if the finding is about whole topics' settings. */
+  /** The affected partitions, as `topic-partition`. Empty if the finding is about topic settings. */
   readonly partitions: readonly string[];
   readonly groups: readonly string[];
   readonly brokers: readonly number[];
@@ -96,18 +97,18 @@ export type NotChecked = {
    */
   readonly id: string;
   readonly checks: readonly CheckId[];
-  /** The missing data, such as "Topic settings". */
+  /** The display name of the missing data, such as "Topic settings". */
   readonly what: string;
   readonly reason: string;
   /** The topics, groups or brokers concerned. Empty if the whole cluster is concerned. */
   readonly subjects: readonly string[];
-  /** The highest level of a finding that the missing data could hide. */
+  /** The highest severity that a finding could have had if the data had been available. */
   readonly level: FindingLevel;
 };
 
 export type CheckReport = {
   readonly shape: ClusterShape;
-  /** Ordered by level, and then by harm. */
+  /** The findings, most severe first. */
   readonly findings: readonly Finding[];
   readonly notChecked: readonly NotChecked[];
   /** The checks that ran completely and found nothing. */

@@ -1,4 +1,4 @@
-// Tracks which keys have changed or been removed since the last delta.
+// Tracks which keys have been changed or removed since changes were last published.
 
 export class ChangedKeys<Key> {
   readonly #changed = new Set<Key>();

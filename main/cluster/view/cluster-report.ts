@@ -1,5 +1,5 @@
-// The input of the cluster view: a local broker's telemetry, or the subset of it that a client can observe on an
-// external broker. Values that were not reported are null or absent.
+// The report from which the cluster view is built. A local broker sends complete telemetry. For an external broker, the
+// report has only what a Kafka client can observe, and the other values are null or absent.
 
 import type { BrokerCounters, BrokerReport, GroupReport, ReplicaReport } from '../../broker/contract.ts';
 

@@ -25,7 +25,7 @@ const group = (committedOffset: number, logEndOffset: number): GroupView => ({
 const add = (samples: ClusterSampler, second: number, view: GroupView) =>
   samples.add({ brokers: [], groups: [view] }, second * 1000, second * 1000).groups['billing'];
 
-it('time to drain is lag divided by the net consumption rate, and null if the group falls behind', () => {
+it('time to drain is the lag divided by the net consumption rate, or null if the group is falling behind', () => {
   const catching = new ClusterSampler();
   add(catching, 0, group(0, 5000));
   // One commit is not enough for a rate, because the time between commits is still unknown.
@@ -93,7 +93,7 @@ it('offset resets in either direction do not count as consumption', () => {
   expect(add(samples, 7, empty(8000, 9000))).toMatchObject({ lag: 1000, consumedPerSecond: 0, timeToDrainMs: null });
   expect(add(samples, 8, empty(9000, 9000))).toMatchObject({ lag: 0, consumedPerSecond: 0 });
   expect(add(samples, 9, empty(100, 9000))).toMatchObject({ lag: 8900, consumedPerSecond: null, timeToDrainMs: null });
-  // A consumer that assigns its own partitions also has no members, but commits repeatedly.
+  // A consumer that uses assign() is not a group member either, but its repeated commits count as consumption.
   for (const second of [10, 11, 12]) add(samples, second, empty(100 * (second - 8), 9000));
   expect(add(samples, 13, empty(500, 9000))).toMatchObject({ consumedPerSecond: 100 });
 });
@@ -112,7 +112,7 @@ it('a reset while the group is empty does not inflate the rate after members rej
   expect(Math.max(...rates)).toBe(100);
 });
 
-it('history is bounded and is deleted with its group', () => {
+it('a group’s sample history has a maximum length, and is deleted when the group disappears', () => {
   const samples = new ClusterSampler();
   for (let second = 0; second < samplesMax + 5; second++) add(samples, second, group(second, second));
   expect(samples.groupHistory('billing')).toHaveLength(samplesMax);

@@ -8,8 +8,7 @@ import { StepwiseCounterRate } from './step-rate.ts';
 
 const groupsMax = 500;
 /**
- * If a cluster has more than `groupsMax` groups, not all are sampled. This many of the groups that the user most
- * recently opened are always included.
+ * The number of recently viewed groups that are always sampled, even if the cluster has more than `groupsMax` groups.
  */
 const openedGroupsMax = 20;
 const partitionsMax = 500;
@@ -39,7 +38,8 @@ export class ClusterSampler {
     const brokers: Record<string, BrokerSample> = {};
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
-      // An unreachable external broker keeps its null (unknown) metrics, whereas a stopped local broker gets zeros.
+      // An unreachable external broker keeps its metrics, which are null (unknown). Any other broker that is not
+      // running gets zeros.
       const hasMetrics = broker.process === 'running' || broker.process === 'unreachable';
       const sample = hasMetrics
         ? { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes }
@@ -97,8 +97,8 @@ class GroupRateTracker {
   readonly #committed = new StepwiseCounterRate();
   readonly #ends = new StepwiseCounterRate();
   /**
-   * A key made of the number of summed partitions and whether the group has members. Sums of committed offsets are
-   * comparable only while this key stays the same.
+   * Encodes the number of partitions with offsets and whether the group has members. The rate calculation restarts when
+   * this value changes.
    */
   #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -113,9 +113,8 @@ class GroupRateTracker {
       committed += position;
       ends += each.logEndOffset;
     }
-    // Restart the rate calculation when the partition count changes, because a partition's first commit is not
-    // consumption. Also restart it when the group loses its last member or gains its first, because offsets can be
-    // reset while a group is empty.
+    // Restart the rate calculation when the sum of offsets can jump without any consumption. That happens when a
+    // partition gets its first commit, and while the group is empty, because its offsets can then be reset.
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {
@@ -140,8 +139,8 @@ class GroupRateTracker {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // The group counts as caught up if its lag is at most one second of consumption plus one second of production. The
-    // production term allows for records that arrived between the commit and the sample.
+    // Treat the group as caught up if its lag is no more than the records consumed plus those produced in one second.
+    // Some lag is normal, because records arrive between a commit and the next sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

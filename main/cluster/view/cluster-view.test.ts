@@ -125,7 +125,7 @@ test('userTopicMetrics() excludes internal topics from the topic count and messa
   at(100, 10_000);
   at(300, 12_000);
   expect(state.userTopicMetrics()).toEqual({ topicCount: 1, messagesInPerSecond: 100 });
-  // A frozen or dead leader receives no writes, whatever it last reported.
+  // The message rate of a frozen or dead leader is 0, regardless of its last report.
   for (const process of ['paused', 'killed'] as const) {
     setProcess(1, process);
     expect(state.view().partitions.map((each) => each.messagesInPerSecond)).toEqual([0, 0]);
@@ -167,7 +167,7 @@ test('a replica in a failed log directory is offline although its broker is runn
   expect(state.view().partitions[0]?.replicas.map((replica) => replica.state)).toEqual(['leader', 'offline']);
 });
 
-test('a frozen process is offline once the controller has fenced it', () => {
+test('a replica on a frozen broker is offline once the controller has fenced that broker', () => {
   setProcess(2, 'paused');
   expect(state.view().partitions[0]?.replicas[1]?.state).toBe('in-sync');
   const fenced = { brokerId: 2, brokerEpoch: 9, fenced: true, inControlledShutdown: false };
@@ -192,7 +192,7 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
-test('a committed offset is flagged as beyond the log end only after the leader has had time to report new records', () => {
+test('a commit beyond the known log end first counts as zero lag, and is flagged if the log end does not catch up', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
   const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [] }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
@@ -336,7 +336,7 @@ test('an in-sync follower’s log end offset is raised to the high watermark if 
 });
 
 test.each(['before', 'after'])(
-  'a killed leader’s log end offset is raised to the offset that its follower reported %s the kill',
+  'a killed leader’s log end offset is raised to its follower’s, which was reported %s the kill',
   (when) => {
     if (when === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
@@ -348,7 +348,7 @@ test.each(['before', 'after'])(
   },
 );
 
-test('the diverged tail of a replica outside the ISR stays visible', () => {
+test('a replica outside the ISR shows its own log end offset, even if it exceeds the leader’s', () => {
   const partitions = topic.partitions.map((each) => ({ ...each, inSyncReplicas: [1] }));
   state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }], replicas: [replica('follower', 70, 9)] }), 1);
   expect(logEnds()).toEqual([12, 70]);

@@ -1,4 +1,5 @@
-// Builds the cluster view and its numbered deltas from reports and process events. Pure: the events carry the time.
+// Builds the cluster view, which is the state that the screens show, from broker reports and process events. It also
+// produces numbered deltas for subscribers. Pure: the events carry the time.
 //
 // Each value has one source: metadata comes from the active controller, log end offsets and sizes from the broker that
 // holds the replica, and process state from the supervisor.
@@ -42,8 +43,8 @@ type ClusterFacts = Omit<
 >;
 
 /**
- * How long after an offset commit the partition leader's report of the consumed records may still arrive. Until then, a
- * committed offset beyond the known log end is treated as zero lag.
+ * A commit can be reported before the leader reports the records that it covers. For this long after a commit, an
+ * offset beyond the known log end is therefore shown as zero lag.
  */
 const leaderReportMsMax = 1500;
 
@@ -76,12 +77,14 @@ export class ClusterViewState {
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
-   * The time at which each recently changed group was reported. The group's view is rebuilt once `leaderReportMsMax`
-   * has passed, because its lag may then be shown differently.
+   * The time of the last report of each recently changed group. After `leaderReportMsMax`, the group is published
+   * again, because an offset beyond the log end then no longer counts as zero lag.
    */
   readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();
-  /** The quorum as described by an external cluster. If null, it is assembled from the nodes' own reports. */
+  /**
+   * An external cluster's quorum, from DescribeQuorum. If null, the quorum view is built from the nodes' own reports.
+   */
   #describedQuorum: QuorumView | null = null;
   /** The cached replica and leader counts of each broker. Reset to null when leaders or assignments change. */
   #replicaCounts: ReadonlyMap<number, ReplicaCounts> | null = null;
@@ -94,7 +97,7 @@ export class ClusterViewState {
   #wallMs = 0;
   #number = 0;
 
-  // Changes since the last delta.
+  // This field and the following ones track the changes since the last delta.
   #factsChanged = false;
   #quorumChanged = false;
   readonly #changes = {
@@ -210,7 +213,7 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
-  /** Sets a group's status or watch flag. Returns whether the view changed. */
+  /** Updates a group's status and whether the user watches it. Returns whether either changed. */
   assessGroup(groupId: string, change: KnownGroup['assessment']): boolean {
     const group = this.#groups.get(groupId);
     if (group === undefined) return false;
@@ -384,7 +387,10 @@ export class ClusterViewState {
     return this.#brokerViews(this.#brokers.keys());
   }
 
-  /** Returns the part of the view that is sampled every second, which excludes the large partition list. */
+  /**
+   * Returns only the brokers and groups, for the once-per-second sampling. Building the full view with all partitions
+   * would be too expensive.
+   */
   samplingView(): Pick<ClusterView, 'brokers' | 'groups'> {
     return {
       brokers: this.brokerViews(),
@@ -392,7 +398,7 @@ export class ClusterViewState {
     };
   }
 
-  /** Creates a gap in the delta numbers, which makes subscribers fetch a new snapshot. */
+  /** Skips a delta number. Subscribers detect the gap and fetch a new snapshot. */
   skipNumber(): void {
     this.#number += 1;
   }
@@ -465,7 +471,10 @@ export class ClusterViewState {
     return { ...view, ...(uncommittedPartitions > 0 ? { uncommittedPartitions } : {}), ...assessment };
   }
 
-  /** Counts the partitions of the group's topics that have records but no commit. */
+  /**
+   * Counts the non-empty partitions that have no committed offset, in the topics for which the group has committed
+   * offsets.
+   */
   #countUncommitted({ offsets }: KnownGroup['report'], commits: KnownGroup['commits']): number {
     const topics = known(this.#topics, new Set(offsets.map(({ topic }) => topic)));
     const keys = topics.flatMap(({ topic, partitions }) =>
@@ -480,8 +489,8 @@ export class ClusterViewState {
     if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
     const leader = this.#brokers.get(partition.report.leader);
     const current = leaderHighWatermark(partition, this.#brokers);
-    // For a local cluster, the leader's report of the log end may arrive shortly after a commit. This cannot happen for
-    // an external cluster, whose poll fetches the log end offsets after the committed offsets.
+    // On a local cluster, a commit can be reported before the leader reports the matching log end offset. On an
+    // external cluster it cannot, because each poll reads the log end offsets after the committed offsets.
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
     const isCurrent = !isPending && current !== null && leader?.isWorking === true;
@@ -495,7 +504,7 @@ export class ClusterViewState {
   }
 }
 
-/** Returns the values of those `keys` that are in the map. */
+/** Looks up each of `keys` in the map and returns the values. Missing keys are skipped. */
 function known<Key, Value>(values: ReadonlyMap<Key, Value>, keys: Iterable<Key>): Value[] {
   return [...keys].flatMap((key) => {
     const value = values.get(key);

@@ -28,14 +28,14 @@ export class CounterRates {
     this.#samples.splice(0, this.#samples.length - 2);
   }
 
-  /** Whether the samples cover a time span above zero. While this is false, a rate of 0 means "unknown". */
+  /** Whether the samples span enough time to compute a rate. While this is false, treat a rate of 0 as unknown. */
   get isKnown(): boolean {
     return (this.#samples.at(-1)?.atMs ?? 0) > (this.#samples[0]?.atMs ?? 0);
   }
 
   /**
-   * Returns a counter's growth per second over the window, or 0 before the first sample. Returns null if the latest
-   * sample lacks the counter, or is the only sample that has it.
+   * Returns a counter's growth per second, or 0 if there are no samples. Returns null unless the latest sample and at
+   * least one earlier sample contain the counter.
    */
   perSecond(name: string): number | null {
     // Start at the first sample that has the counter, instead of treating missing values as 0.

@@ -5,7 +5,7 @@ import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts
 /** Election and rebalance events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
 export type RareEventCategory = keyof typeof rareEventsMax;
-/** If more events arrive between two deltas, only the newest are sent. */
+/** The maximum number of events in one delta. If there are more, the oldest are dropped. */
 const pendingEventsMax = 500;
 
 export class EventBuffer {
@@ -35,7 +35,7 @@ export class EventBuffer {
     keepLast(this.#rare.group, rareEventsMax.group);
   }
 
-  /** Returns the events added since the last call. */
+  /** Returns the events added since the last call, up to the newest `pendingEventsMax`. */
   takePending(): readonly JournalEvent[] {
     const pending = this.#pending;
     this.#pending = [];

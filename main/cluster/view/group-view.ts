@@ -1,4 +1,4 @@
-// Builds a group's view: the owner and lag of each partition. Pure.
+// Builds a group's view: each partition's assigned member and lag. Pure.
 
 import { isLagMissing, sumKnownLag } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
@@ -78,8 +78,8 @@ export function buildGroupView(
 function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
   if (committedOffset === null || end === null) return null;
   if (committedOffset <= end) return end - committedOffset;
-  // The committed offset is beyond the known log end. For a consumer that keeps up, the commit is often reported just
-  // before the leader reports the records, so the lag is 0 while that report is pending.
+  // The committed offset is beyond the known log end. If the leader's report is just late, the consumer has caught up
+  // and the lag is 0. Otherwise the lag is unknown.
   return freshness === 'pending' ? 0 : null;
 }
 

@@ -1,5 +1,5 @@
-// The known state of one broker. Process state comes from the supervisor or poller, registration from the active
-// controller, and everything else from the broker's own reports.
+// The state that the cluster view keeps for one broker. Its process state comes from the supervisor, or from polling if
+// the cluster is external. Its registration comes from the active controller, and the rest from its own reports.
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
@@ -11,7 +11,7 @@ export type BrokerIdentity = Pick<
   BrokerView,
   'id' | 'host' | 'port' | 'controllerPort' | 'metricsPort' | 'logDir' | 'rack' | 'isAdded' | 'lastSeenWallMs'
 >;
-/** The process state reported by the supervisor or poller. */
+/** The state of a broker's process. It comes from the supervisor, or from polling if the cluster is external. */
 export type BrokerStatus = Pick<BrokerView, 'process' | 'pid' | 'startedWallMs' | 'problem'>;
 type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
 

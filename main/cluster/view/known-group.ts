@@ -9,8 +9,8 @@ export type KnownCommit = {
   /** When this offset was first reported. */
   readonly seenMs: number;
   /**
-   * Whether a consumer made this commit. False for the first offset that is seen in a group without members, because
-   * that offset was usually set by a tool or loaded when the coordinator started.
+   * Whether a running consumer is assumed to have made this commit. False for the first offset seen in an empty group,
+   * which was usually set by a tool or loaded when the coordinator started.
    */
   readonly isFromConsumer: boolean;
 };

@@ -1,5 +1,6 @@
-// Builds a partition's view. The assignment comes from metadata, and each replica's offsets from its own broker.
-// Brokers report at different moments, so the offsets of in-sync followers are aligned with the leader's report. Pure.
+// Builds a partition's view. The assignment comes from metadata, and each replica's offsets come from its own broker.
+// Brokers report at different times, so an in-sync follower's log end offset is clamped between the leader's high
+// watermark and log end offset. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import { capInSyncFollowerOffsets } from '../../contract/partition-metrics.ts';
@@ -64,9 +65,9 @@ function logEndOf(
 }
 
 /**
- * Raises the last reported offsets of a dead or frozen leader to the highest offsets that its in-sync followers have
- * reported. The followers fetched those records from this leader, which can no longer report them. Without this, the
- * next leader would appear to have records that the old one never had.
+ * Updates the offsets of a dead or frozen leader, which can no longer report them. The leader must have every record
+ * that its in-sync followers fetched, so its offsets are raised to theirs. Otherwise the next leader would appear to
+ * have records that the old one never had.
  */
 export function advanceStalledLeaderOffsets({ key, topic, report }: KnownPartition, brokers: Brokers): void {
   const leader = brokers.get(report.leader);
@@ -80,7 +81,10 @@ export function advanceStalledLeaderOffsets({ key, topic, report }: KnownPartiti
   leader.replicas.set(key, { ...last, logEndOffset: highest('logEndOffset'), highWatermark: highest('highWatermark') });
 }
 
-/** The rate is 0 if the leader is frozen or dead, and unknown if it is an unreachable external broker. */
+/**
+ * Returns a partition's messages per second. The rate is 0 if there is no working leader, and null (unknown) if the
+ * leader is an unreachable external broker.
+ */
 function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number | null {
   if (leader?.isSilent === true) return null;
   return leader?.isWorking === true ? rate.perSecond('messages') : 0;

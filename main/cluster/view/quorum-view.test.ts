@@ -16,7 +16,7 @@ test('the active controller is the leader of the highest epoch, provided that it
   expect(buildQuorumView(nodes(former, node('leader', 2, 5)), 0)).toMatchObject({ leaderId: 2, epoch: 5 });
 });
 
-test('deadlines are reported as the remaining time, clamped to zero', () => {
+test('a node’s election deadline is reported as the time remaining, which is never negative', () => {
   const leftAt = (monotonicMs: number) =>
     buildQuorumView(new Map([[1, node('follower', 1, 4)]]), monotonicMs).nodes[0]?.deadlineInMs;
   expect([leftAt(1000), leftAt(1300)]).toEqual([200, 0]);

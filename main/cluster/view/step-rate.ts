@@ -2,10 +2,13 @@
 // seconds. Measuring from one increase to another gives a steady rate, whereas a fixed window would make the rate jump
 // at every increase. Pure.
 
-/** The rate is computed from the increases within this time window, but from at least the last three increases. */
+/**
+ * The rate is computed from the increases within this time window. The last three increases are always used, even if
+ * they are older.
+ */
 const windowMs = 5000;
 const stepsKept = 3;
-/** The rate falls to zero when the value has not grown for this many times the usual interval between increases. */
+/** The rate falls to zero after the value has missed this many of its usual increases. */
 const idleIntervals = 3;
 const idleMsMin = 3000;
 /**
