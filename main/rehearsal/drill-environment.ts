@@ -22,7 +22,10 @@ export type ClientRequestFeed = {
   details(id: number): RequestDetails;
 };
 
-/** A registered schema with which input records are encoded. `message` is a Protobuf message type. */
+/**
+ * The registered schema with which a drill encodes the input records of a user's program. `message` names the Protobuf
+ * message type, if any.
+ */
 export type InputSchema = {
   readonly subject: string;
   readonly id: number;
@@ -52,9 +55,12 @@ export type DrillEnvironment = {
   /** Prepended to the drill's topic and group names to avoid collisions. */
   readonly prefix: string;
   view(): ClusterView;
-  /** Hides an incident's faults from the screens. */
+  /**
+   * Hides the injected faults from the UI during an incident, which is an exercise in which the user must find the
+   * cause.
+   */
   readonly incidentFilter: Pick<IncidentFilter, 'over' | 'lift'>;
-  /** Returns the current view and passes later deltas to `receive` until `end` is called. */
+  /** Returns a snapshot of the cluster view, and passes its later changes to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
   /** Adds a drill step to the cluster's journal. */
   record(entry: JournalEntry): EventId;

@@ -1,5 +1,5 @@
-// The shared frame of HTML reports: colours, fonts and a content security policy that blocks external resources
-// and unknown scripts.
+// The page template of all HTML reports. It provides colours, fonts and a content security policy that blocks external
+// resources and unknown scripts.
 
 import { escapeMarkup } from './escape-markup.ts';
 
@@ -18,7 +18,7 @@ export type ReportPage = {
   readonly style: string;
   /** HTML that is already escaped. */
   readonly body: string;
-  /** The hash of the one script that may run. Without it, no script may. */
+  /** The SHA-256 hash of the only script that the page may run. If omitted, all scripts are blocked. */
   readonly scriptSha256?: string | undefined;
 };
 

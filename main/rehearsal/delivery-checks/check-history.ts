@@ -1,5 +1,5 @@
-// Checks a client history against Kafka's guarantees, and finds records that were lost, duplicated, moved or exposed
-// too early. The same history always produces the same report.
+// Checks the history of a run's clients against Kafka's guarantees. It finds, for example, records that were lost,
+// duplicated, moved, or read before they were committed. The same history always produces the same report.
 //
 // The checker assumes that a topic name identifies one topic, so a run that recreates a topic must use a new name.
 
@@ -92,8 +92,10 @@ class HistoryCheck {
     this.#violations.push({ rule, topic, partition, message });
   }
 
-  // Checks a partition's log as it was at the end of the run. The log must not contain records that no producer sent,
-  // or duplicated or reordered records from an idempotent producer, and its leader epochs must never decrease.
+  // Checks a partition's final log for these violations:
+  // - a record that no producer sent
+  // - a duplicated or reordered record from an idempotent producer
+  // - a leader epoch that decreases
 
   #checkLog(log: FinalLog, sent: ReadonlySet<string>): void {
     const offsets = new Map<string, number>();
@@ -164,8 +166,8 @@ class HistoryCheck {
       const { offset } = event;
       // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
-      // The record may have been written twice. If Kafka permits the loss of the acknowledged copy, the surviving copy
-      // at another offset is not a violation.
+      // The record exists, but not at its acknowledged offset. That is allowed if it was written twice and Kafka
+      // permits the loss of the acknowledged copy.
       if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'broken-promise') return;
       const storedOffsets = copies.map((copy) => copy.offset).join(', ');
       this.#violation(
@@ -175,8 +177,8 @@ class HistoryCheck {
       );
       return;
     }
-    // Retention, DeleteRecords or compaction may have removed the record. If its offset is unknown, only a log that
-    // starts at 0 proves a loss.
+    // A missing record is not a loss if retention, DeleteRecords or compaction may have removed it. An unknown offset
+    // is treated as 0.
     if ((event.offset ?? 0) < log.logStartOffset || log.isCompacted) return;
     this.#counts.lost[acks]++;
     if (acks !== 'all') return;
@@ -187,10 +189,11 @@ class HistoryCheck {
   }
 
   /**
-   * Whether a record may legitimately have been written twice. Without idempotence, duplicates are always possible.
-   * With idempotence, every surviving copy must have been written in an earlier leader epoch than the acknowledgement.
-   * In that case the acknowledging leader did not have the earlier copy and could not detect the duplicate. Such a copy
-   * survives only on a replica whose log truncation was undone by a power loss.
+   * Whether a record may legitimately have been written twice. Without idempotence, that is always possible.
+   *
+   * With idempotence, every surviving copy must be from a leader epoch before that of the acknowledgement. Such a copy
+   * was truncated, so the new leader could not detect the retry as a duplicate. A power loss then undid the truncation
+   * on some replica.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
@@ -211,14 +214,16 @@ class HistoryCheck {
     return verdict !== 'broken-promise';
   }
 
-  /** Checks that a single leader sent all acknowledgements of a leader epoch, using the epochs stored in the log. */
+  /**
+   * Checks that all records of one leader epoch were acknowledged by the same broker. Records of idempotent producers
+   * are not reported, because a later leader may acknowledge a retry of a record that an earlier leader wrote.
+   */
   #checkLeaders(log: FinalLog, acknowledged: readonly HistoryEventOfType<'acknowledged'>[]): void {
     const epochs = new Map(log.records.map((record) => [record.offset, record]));
     const leaders = new Map<number, number>();
     for (const event of acknowledged) {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
-      // Skip records whose leader epoch or acknowledging broker is unknown. Idempotent producers are exempted below,
-      // because a later leader may acknowledge a retry of a record that an earlier leader wrote.
+      // Skip records whose leader epoch or acknowledging broker is unknown.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
       if (nameOf(record) !== nameOf(event)) continue;
       const known = leaders.get(record.leaderEpoch);
@@ -230,7 +235,7 @@ class HistoryCheck {
     }
   }
 
-  // Checks that the records that consumers read agree between consumers and with the final log.
+  // Checks that all consumers read the same record at each offset, and that the final log still has that record.
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
@@ -260,7 +265,10 @@ class HistoryCheck {
     }
   }
 
-  /** A record that was read below the high watermark has the same guarantee as an acknowledged one. */
+  /**
+   * Checks one fetch response for its order, its bounds, and its agreement with earlier reads. A record that has been
+   * read must be as durable as an acknowledged one.
+   */
   #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, Seen>): void {
     let previous = -1;
     for (const record of event.records) {
@@ -293,8 +301,8 @@ class HistoryCheck {
   }
 
   /**
-   * Checks that an offset reported by one leader in one leader epoch never decreases. A new leader may start lower.
-   * Each consumer is checked separately, because responses to different consumers have no defined order.
+   * Checks that the high watermark or last stable offset never decreases within one leader epoch. A new leader may
+   * start lower. Each consumer is checked separately, because responses to different consumers have no defined order.
    */
   #checkNeverDecreases(
     event: HistoryEventOfType<'read'>,
@@ -328,7 +336,7 @@ class HistoryCheck {
         if (event.type === 'committed') this.#counts.commits++;
         const bound = acknowledged.findLast((each) => each.atMs < event.startMs);
         const isBelow = bound !== undefined && (event.offset ?? -1) < bound.offset;
-        // If the group's partition of the offsets topic is unknown, use any partition of that topic.
+        // The group's partition of `__consumer_offsets`, or null if it is unknown.
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
         if (isBelow && !isLossExcused({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
           const verb = event.type === 'committed' ? 'committed' : 'fetched';

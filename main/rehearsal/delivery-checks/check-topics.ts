@@ -42,8 +42,9 @@ function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
 }
 
 /**
- * Whether the broker that served a fetch took part in a DeleteRecords. DeleteRecords waits only for the ISR, not for
- * eligible leader replicas (KIP-966).
+ * Whether the broker that served a fetch was in the ISR during a DeleteRecords, and so must have applied it. Eligible
+ * leader replicas (KIP-966) do not count, because DeleteRecords does not wait for them. Returns true if the ISR is
+ * unknown.
  */
 function tookPartInDeletion(
   { leader }: HistoryEventOfType<'read'>,
@@ -101,17 +102,16 @@ function checkOwners(history: ClientHistory, report: ReportViolation): void {
 }
 
 /**
- * Whether the group may have been recreated. An empty group without offsets is deleted by the next expiration check,
- * which resets its epochs.
+ * Whether the group may have been deleted and recreated before this event, which restarts its epochs. That is possible
+ * until its first offset commit, because the coordinator deletes an empty group that has no offsets.
  */
 function mayBeRecreated({ group, atMs }: HistoryEventOfType<'owned'>, { events }: ClientHistory): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);
 }
 
 /**
- * A coordinator reassigns a partition only after its holder has revoked it or left the group, and it rejects the
- * heartbeats of a former member. A stale coordinator may still accept them, so only events of the same coordinator are
- * compared.
+ * Checks that no member still holds a partition after it was assigned to another member. Only events from the same
+ * coordinator are compared, because a former coordinator may still accept the previous owner's heartbeats.
  */
 function checkHolders(history: ClientHistory, report: ReportViolation): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
@@ -119,7 +119,7 @@ function checkHolders(history: ClientHistory, report: ReportViolation): void {
     if (event.type !== 'owned') continue;
     const key = `${event.group} ${partitionKey(event)}`;
     const before = owners.get(key) ?? [];
-    // Ignore a late response from a frozen coordinator, which describes an older epoch.
+    // Ignore an assignment from an older epoch. It is a late response from a coordinator that was frozen.
     const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeRecreated(event, history);
     if (!isLate) owners.set(key, [...before, event]);
   }

@@ -177,12 +177,13 @@ describe('violations', () => {
   });
 });
 
-it('accepts a commit or an abort when the outcome is unknown, and ignores partitions that lost their disks', () => {
+it('allows either result for a transaction with an unknown outcome, and excuses losses caused by a power failure', () => {
   expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
   const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };
   expect(rules(history([transaction('committed', [copy(0, 0)], 1)], [log(0, [])], more))).toEqual([]);
-  // A lost marker leaves its transaction open, and the next transaction's marker ends both.
+  // The power loss may have removed the abort marker. The next transaction's commit marker then makes the aborted
+  // record visible.
   const shown = [transaction('aborted', [copy(0, 0)], 1), read(5, [stored(0, 0)])];
   expect(rules(history(shown, [log(0, [stored(0, 0)])], more))).toEqual([]);
 });

@@ -1,5 +1,7 @@
-// Checks the guarantees of transactions: read_committed consumers see all records of a transaction or none, they never
-// see an aborted one, and the committed offsets match exactly what was written.
+// Checks the guarantees of transactions:
+// - read_committed consumers see all records of a transaction or none.
+// - They never see the records of an aborted transaction.
+// - A group's committed offsets cover exactly the input records whose output was committed.
 
 import type {
   FinalLog,
@@ -57,8 +59,8 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   const isExcused = missing.every(({ topic, partition }) =>
     isLossExcused({ topic, partition, atMs: event.startMs }, history),
   );
-  // A partly visible transaction is acceptable if the partition lost records in a way that Kafka permits, or if the
-  // coordinator may have lost its commit decision.
+  // Missing records are not a violation if Kafka permits their loss, or if the coordinator may have lost its decision
+  // to commit.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
     const what = `${nameOf(first)} is visible in ${partitionKey(first)}, but ${nameOf(gone)} of the same transaction is not`;
@@ -69,8 +71,8 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
 }
 
 /**
- * Whether a transaction may have stayed open in a partition because disk losses removed its marker or the coordinator's
- * decision. The producer's next writes then join the open transaction, and the next marker ends both transactions.
+ * Whether an aborted transaction may have stayed open, because its abort marker or the coordinator's decision was lost.
+ * The producer's next commit would then make its records visible.
  */
 function mayStayOpen(topic: string, history: ClientHistory): boolean {
   return mayHaveLostRecords(topic, history) || mayHaveLostRecords(transactionsTopic, history);
@@ -112,7 +114,10 @@ function checkReads(history: ClientHistory, transactions: readonly TransactionEv
   }
 }
 
-/** Checks that each input below the group's final offset was copied exactly once, and no later input was copied. */
+/**
+ * Checks that each input record below the group's final committed offset was copied exactly once, and that no later one
+ * was copied.
+ */
 function checkExactlyOnce(group: string, transactions: readonly TransactionEvent[], facts: Facts): void {
   const { history, visible, report } = facts;
   const records = transactions.flatMap((each) => each.records);

@@ -15,7 +15,7 @@ export type ProducerDeliverySettings = {
 
 type InPartition = { readonly topic: string; readonly partition: number };
 
-/** All event times are on one clock that the clients of a run share. */
+/** A request or response that a client observed. All times are on one clock that the clients of a run share. */
 export type HistoryEvent =
   | (RecordName & InPartition & { readonly type: 'sent'; readonly atMs: number })
   | (RecordName &
@@ -24,7 +24,7 @@ export type HistoryEvent =
         readonly atMs: number;
         /** When the produce request was sent. Needed only in runs in which disks lose data. */
         readonly startMs?: number;
-        /** Null if the broker reported a duplicate without the original offset. */
+        /** The record's offset. Null with acks=0, or if the broker reported a duplicate without the original offset. */
         readonly offset: number | null;
         /** The broker that responded, or null if the client library does not report it. */
         readonly leader: number | null;
@@ -47,10 +47,7 @@ export type HistoryEvent =
       /** The consumer's group, or null for a consumer that does not commit offsets. */
       readonly group: string | null;
       readonly isolation: 'read_uncommitted' | 'read_committed';
-      /**
-       * The broker that responded and the leader epoch known to the consumer. Null if the client library does not
-       * report them.
-       */
+      /** The broker that responded. It and `leaderEpoch` are null if the client library does not report them. */
       readonly leader: number | null;
       readonly leaderEpoch: number | null;
       readonly highWatermark: number | null;
@@ -148,7 +145,7 @@ export type StoredRecord = RecordName & {
 export type FinalLog = InPartition & {
   readonly logStartOffset: number;
   readonly highWatermark: number;
-  /** In a compacted log, a missing record does not prove a loss. */
+  /** Whether the topic is compacted, in which case a missing record does not prove a loss. */
   readonly isCompacted: boolean;
   readonly records: readonly StoredRecord[];
   /** The records visible to a read_committed consumer. Absent for topics without transactions. */
@@ -161,10 +158,11 @@ export type IsrSnapshot = InPartition & {
   readonly leader: number;
   /** The partition's leader epoch. Absent if the run did not capture it. */
   readonly leaderEpoch?: number;
-  /** The ISR, with the eligible leader replicas (KIP-966) where there are any. */
+  /** The ISR plus the eligible leader replicas (KIP-966), if any. */
   readonly inSyncReplicas: readonly number[];
   /**
-   * The members of `inSyncReplicas` that are only eligible leader replicas and may be offline. Absent if not recorded.
+   * The eligible leader replicas among `inSyncReplicas`. They are not in the real ISR, and may be offline. Absent if
+   * the run did not capture them.
    */
   readonly eligibleOnly?: readonly number[];
   /**
@@ -179,7 +177,10 @@ export type IsrSnapshot = InPartition & {
 /** A power loss, in which a broker's disk lost its unsynced data. Killing a process loses no data. */
 export type DiskLoss = { readonly atMs: number; readonly broker: number };
 
-/** A broker registered after an unclean shutdown. KIP-966 removes it from the ISR and ELR, whatever its disk holds. */
+/**
+ * A broker's registration after an unclean shutdown. Under KIP-966, this removes the broker from the ISR and the
+ * eligible leader replicas, even if it lost no data.
+ */
 export type UncleanShutdown = { readonly atMs: number; readonly broker: number };
 
 export type ClientHistory = {
@@ -187,8 +188,8 @@ export type ClientHistory = {
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];
   /**
-   * The ISR history in chronological order. It is used to decide whether a loss is permitted, so it may be empty if no
-   * disk lost data.
+   * The partitions' ISR snapshots in chronological order. They are used to decide whether Kafka permits a loss, so a
+   * run that expects no losses may leave them empty.
    */
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
@@ -243,14 +244,14 @@ export type HistoryCounts = {
    */
   readonly lost: { readonly all: number; readonly leader: number };
   /**
-   * The number of lost acks=all records for which no in-sync replica's disk survived. Kafka does not guarantee
-   * durability in that case.
+   * The number of acks=all records that were lost because every in-sync replica lost its unsynced data. Kafka does not
+   * guarantee durability in that case.
    */
   readonly lostExcused: number;
   /**
-   * The number of acks=all records that were lost although a disk still held them. All in-sync replicas had shut down
-   * uncleanly, so the controller elected the last known leader, which no longer had the records (KIP-966). Apache Kafka
-   * loses these records too.
+   * The number of acks=all records that were lost although a disk still held them. This happens under KIP-966 when all
+   * in-sync replicas shut down uncleanly, and the controller elects one that lost the records. Apache Kafka behaves the
+   * same way.
    */
   readonly lostGivenUp: number;
   /** Lost acks=all records that were removed by an unclean election that the topic allows. */

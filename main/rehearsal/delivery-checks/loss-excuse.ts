@@ -1,26 +1,31 @@
-// Decides whether the loss of a record is excusable: no in-sync replica that held it kept its disk, Kafka accepts the
-// loss (KIP-966), or the topic allowed an unclean election. Any other loss violates Kafka's guarantees.
+// Decides whether Kafka permits the loss of an acknowledged record. It does in three cases:
+// - Every in-sync replica that held the record lost its unsynced data.
+// - All in-sync replicas shut down uncleanly, and an unclean election followed (KIP-966).
+// - The topic allows unclean elections, and one took place.
 
 import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
 
 type GuaranteedWrite = {
   readonly topic: string;
-  /** The partition that was written to, or null if it is unknown and may be any partition of the topic. */
+  /**
+   * The partition that was written to. If it is unknown, pass null, and the topic's first partition in the ISR history
+   * is checked instead.
+   */
   readonly partition: number | null;
   readonly atMs: number;
   /**
-   * The epoch of the leader that responded, if known. A deposed leader keeps responding until it learns of its
-   * successor.
+   * The epoch of the leader that responded, if known. The time alone cannot identify it, because a former leader keeps
+   * responding until it learns of its successor.
    */
   readonly leaderEpoch?: number | null;
 };
 
 export type LossClassification =
-  /** At least one trusted in-sync replica still had the record. */
+  /** The loss violates Kafka's guarantees. */
   | 'broken-promise'
-  /** No in-sync replica's disk survived. */
+  /** Every in-sync replica that held the record lost its unsynced data. */
   | 'no-disk-left'
-  /** Disks survived, but all in-sync replicas shut down uncleanly and an unclean election followed. */
+  /** A disk still held the record, but all in-sync replicas shut down uncleanly and an unclean election followed. */
   | 'given-up'
   /** The topic allows unclean elections, and one took place. */
   | 'unclean-election';
@@ -64,10 +69,11 @@ function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: re
 }
 
 /**
- * Whether every disk that certainly held the record has lost it. The holders are the ISR at the time of the write, plus
- * replicas that later joined the ISR under a leader that held the record. A broker stops being a holder when it loses
- * its unsynced data or is removed from the assignment. If the ISR history is incomplete, a broker already stops being a
- * holder when it leaves the ISR.
+ * Whether every broker that is known to have held the record has lost it.
+ *
+ * The holders start as the ISR at the time of the write. A replica that joins the ISR under a leader that is a holder
+ * becomes one too. A broker stops being a holder when it loses its unsynced data or its replica is reassigned. If the
+ * ISR history has gaps (`areComplete` is false), leaving the ISR also counts.
  */
 function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(isrAtWrite.inSyncReplicas);
@@ -84,10 +90,9 @@ function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areCom
 }
 
 /**
- * Whether Kafka accepts the loss under KIP-966. Kafka assumes that every broker that was in the ISR or ELR since the
- * write holds the record, unless the broker registered after an unclean shutdown. The last known leader may be elected
- * only when no such trusted replica is left. If the last trusted replica leaves the ISR without an unclean shutdown,
- * the loss is a violation.
+ * Whether KIP-966 permits the loss. The controller trusts the members of the ISR and the eligible leader replicas to
+ * hold the record, until they register after an unclean shutdown. The loss is permitted if an unclean election took
+ * place after the last trusted replica had shut down uncleanly.
  */
 function isGivenUp(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(isrAtWrite.inSyncReplicas);

@@ -1,11 +1,11 @@
-// Compares the outcome that the producer reported for each record with the contents of the log. The counts are exact,
-// and the ledger uses two bytes of memory per record.
+// Counts lost, duplicated and reordered records by comparing the producer's outcome for each record with the log. It
+// tracks every record, using two bytes of memory for each.
 
 export type LedgerCounts = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** The total number of copies in the log. */
+  /** The number of records found in the log, including duplicates. */
   readonly inLog: number;
   /** The number of records that were acknowledged but are not in the log. */
   readonly lost: number;
@@ -15,7 +15,7 @@ export type LedgerCounts = {
   readonly reordered: number;
   /** The number of records that were reported as failed but are in the log. */
   readonly failedButInLog: number;
-  /** Numbers of the first few lost records, as evidence. */
+  /** The numbers of the first few lost records. */
   readonly lostExamples: readonly number[];
 };
 

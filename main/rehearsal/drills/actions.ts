@@ -1,4 +1,4 @@
-// Performs a step on the cluster or the clients, and returns a short description of the result.
+// Performs one step of a drill on the cluster or the clients, and returns a short description of the result.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -22,7 +22,10 @@ export type ActionContext = {
   readonly world: RunEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
-  /** Throws ClusterError if no broker currently has the role. */
+  /**
+   * Returns the id of the broker that currently has a role, such as a partition's leader. Throws ClusterError if there
+   * is none.
+   */
   resolve(role: BrokerRole): number;
 };
 

@@ -1,6 +1,6 @@
-// Tracks the client quotas that a run has changed, and their original values. Unlike faults, quotas are stored in the
-// cluster's metadata and outlive the processes. Each change is therefore written to a file first, so that the next
-// start can restore the original quota if the app is killed.
+// Tracks the client quotas that a drill changes, so that their original values can be restored. Quotas persist in the
+// cluster's metadata, so each change is first written to a file. If the app is killed, the next start restores them
+// from that file.
 
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -42,7 +42,9 @@ export class QuotaChangeTracker {
     return this.#restore(client, () => Promise.resolve(true));
   }
 
-  /** Restores the quotas of an interrupted run, except those that were changed again since. */
+  /**
+   * Restores the quotas that an interrupted drill changed. A quota that the user has changed since then is left alone.
+   */
   restoreLeftoverQuotas(client: ClusterClient): Promise<void> {
     return this.#restore(client, async ({ clientId, given }) =>
       given.includes(await fetchProducerQuota(client, clientId)),

@@ -1,4 +1,4 @@
-// Picks an incident from the library by seed, so that the same incident can be repeated.
+// Picks an incident drill pseudo-randomly. The same seed picks the same incident.
 
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

@@ -1,12 +1,11 @@
-// Captures the changes of the cluster view during a run with timestamps, so that the view can be replayed for any point
-// in time.
+// Records the changes of the cluster view during a run, so that the UI can replay the view for any point in time.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * An event that arrives more than this long after it happened is assumed to come from a broker that was unreachable.
- * Its timestamp is not used to estimate the time of the cluster view change that delivered it.
+ * Events that arrive later than this are ignored when a view change is timestamped. They probably come from a broker
+ * that was unreachable, and would date the change too early.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
@@ -33,8 +32,8 @@ export class ClusterRecording {
   }
 
   /**
-   * Estimates when a delta's changes happened, since telemetry arrives up to 100 ms late. Successive results never
-   * decrease.
+   * Estimates when a view change happened from the timestamps of its events, because telemetry arrives up to 100 ms
+   * late. The result is never earlier than that of the previous change.
    */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;

@@ -62,8 +62,8 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
 }
 
 /**
- * A baseline with all counters at zero. A condition that is checked against it counts records from the start of the
- * run, rather than from the start of a `wait` step.
+ * A baseline with all counters at zero, for counting from the start of the run instead of from the start of a `wait`
+ * step.
  */
 export const emptyWaitBaseline: WaitBaseline = {
   acknowledged: 0,
@@ -259,10 +259,7 @@ function partitionOf({ view, roles }: RunObservations, name: PartitionName): Par
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }
 
-/**
- * Formats the progress towards a target count: `40 of 300` below the target, and only the count, such as `302`, once it
- * is reached.
- */
+/** Formats progress towards a target: `40 of 300` before it is reached, and just `302` afterwards. */
 function progress(count: number, wanted: number): string {
   return count < wanted ? `${formatCount(count)} of ${formatCount(wanted)}` : formatCount(count);
 }

@@ -1,5 +1,5 @@
-// Performs a drill's `disturb` step, which injects a fault at one request of the user's program. The step can repeat
-// the fault, because a race condition may not show on the first attempt.
+// Performs a drill's `disturb` step, which injects a fault when the user's program sends a chosen request. The step can
+// repeat the fault, because a race condition may not show on the first attempt.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
@@ -7,15 +7,15 @@ import { runTrial } from '../program/trial.ts';
 import type { DrillAction } from './drill-plan.ts';
 
 /**
- * Returns a description of the result. Throws ClusterError if the attempt was inconclusive, because the drill would
- * otherwise pass without having tested anything.
+ * Returns a summary of the records that were lost or duplicated. Throws ClusterError if an attempt was inconclusive, so
+ * that the drill cannot pass without having tested anything.
  */
 export async function disturbProgram(
   program: ProgramUnderTest,
   { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
 ): Promise<string> {
   const total = { records: 0, recordsLost: 0, recordsTwice: 0, standstills: 0 };
-  // Let the program finish its in-flight records first, so that the trial starts with no backlog.
+  // Wait until the program has processed its pending records, so that the first attempt starts with no backlog.
   await program.drain();
   let tried = 0;
   while (tried < tries && (until === null || total[until] === 0)) {

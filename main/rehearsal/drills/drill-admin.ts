@@ -60,15 +60,15 @@ export async function createTopic(
 }
 
 /**
- * Deletes topics by id, so that a user's topic with the same name is never affected. Ignores topics that no longer
- * exist.
+ * Deletes topics by id, so that a user's topic with the same name is never affected. Errors in the response, such as
+ * for an unknown topic, are ignored.
  */
 export async function removeTopics(client: ClusterClient, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
   await client.sendToAny(deleteTopicsApi, { topics: ids.map((topicId) => ({ topicId })), timeoutMs });
 }
 
-/** Deletes a consumer group. Does nothing if the group has members or no longer exists. */
+/** Deletes a consumer group. Errors in the response are ignored, so a group that still has members is left in place. */
 export async function removeGroupIfEmpty(client: ClusterClient, groupId: string): Promise<void> {
   const coordinator = await client.coordinatorOf(groupId);
   await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });

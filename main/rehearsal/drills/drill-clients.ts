@@ -1,4 +1,4 @@
-// Owns the clients of one run, their shared history and their timeline marks.
+// Manages the producers, consumers and other clients of one drill run, and collects their history and timeline events.
 
 import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
@@ -14,7 +14,7 @@ import type { DrillPlan } from './drill-plan.ts';
 import { TopicOffsets } from './topic-offsets.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
-/** Identical timeline marks within this interval are merged into one mark with a count. */
+/** A timeline mark that repeats within this time is not added again. The earlier mark's count is increased instead. */
 const sameMarkMs = 1000;
 const marksMax = 2000;
 const producerCloseMs = 35_000;
@@ -95,7 +95,7 @@ export class DrillClients {
     for (let count = 0; count < plan.members; count++) group.addMember();
   }
 
-  /** Starts another process of a copier and returns its name. */
+  /** Starts another process of a read-process-write program, and returns the name of the process. */
   startCopier(name: string): string {
     const plan = this.#plan.copiers.find((each) => each.name === name);
     if (plan === undefined) return '';
@@ -161,7 +161,7 @@ export class DrillClients {
     for (const group of this.groups.values()) group.countFromNow();
   }
 
-  /** Replaces a client's processes with new ones. */
+  /** Restarts a client. For a copier, this starts a new process without stopping the old one. */
   async restart(name: string): Promise<void> {
     if (this.copiers.has(name)) this.startCopier(name);
     await this.programs.get(name)?.restart();
