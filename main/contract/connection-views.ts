@@ -98,8 +98,7 @@ export function canReuseSavedSecrets(before: SecretDestination, now: SecretDesti
 }
 
 /**
- * Identifies who receives the secret: the OAuth token endpoint, the cluster, or nobody in the case of an AWS secret
- * key.
+ * Identifies where the secret is sent: to the OAuth token endpoint or to the cluster. An AWS secret key is never sent.
  */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';

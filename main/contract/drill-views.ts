@@ -42,7 +42,7 @@ export type DrillStepRecord = {
   /** Null while the step is running. */
   readonly endMs: number | null;
   readonly outcome: 'running' | 'done' | 'failed';
-  /** Details of the step, such as which broker was the leader that it targeted, what it observed, or why it failed. */
+  /** Details of the step, such as the broker that it targeted, what it observed, or why it failed. */
   readonly detail: string;
   /** The broker that the step acted on. */
   readonly brokerId: number | null;

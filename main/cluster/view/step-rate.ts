@@ -8,7 +8,7 @@
  */
 const windowMs = 5000;
 const stepsKept = 3;
-/** The rate falls to zero after the value has missed this many of its usual increases. */
+/** The rate falls to zero when the time since the last increase exceeds the usual interval by this factor. */
 const idleIntervals = 3;
 const idleMsMin = 3000;
 /**
