@@ -1,5 +1,5 @@
-// Assembles the app from the cluster that it was started with and all other workspaces. Both the browser and the
-// Electron shell run this app.
+// Creates the app from the cluster that it was started with and the user's other workspaces. The browser and Electron
+// shells both use it.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalSettings } from '../contract/workspace-views.ts';
@@ -41,8 +41,8 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       dataDir,
       ephemeral,
       cluster: engine,
-      // A persistent cluster reads its options from its directory when it is reopened. An ephemeral cluster's directory
-      // has been deleted, so pass the original options again.
+      // When restarting an ephemeral cluster, pass the original options again, because its directory has been deleted.
+      // A persistent cluster reads most of its options from its directory.
       reopen: () => Engine.prepare(ephemeral ? first : { ...retainedOptions, dataDir, brokerScript }),
     },
     open: ({ path, settings }, secrets) =>

@@ -32,7 +32,7 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
   return Object.entries(configs).flatMap(([name, value]): ConfigProblem[] => {
     const reason = derivedConfigs[name];
     if (reason !== undefined) return [{ name, message: `${name} can’t be set here: ${reason}`, severity: 'error' }];
-    // A config may be prefixed with a listener name and a SASL mechanism.
+    // Look up the config without its optional listener and SASL mechanism prefixes.
     const base = parseListenerSetting(name)?.base ?? name;
     const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(mechanismPrefix, ''));
     if (definition === undefined && pluginConfigPattern.test(name)) return [];

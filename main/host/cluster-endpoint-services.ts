@@ -1,5 +1,5 @@
-// The endpoint handlers behind the screens of a local cluster. Message reads have their own connections, because
-// long-polling fetches would block other requests. The other handlers share one client.
+// The endpoint handlers behind the screens of a local cluster. Most of them share one client. Message reads have their
+// own, because long-polling fetches would block other requests.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { GroupAlert } from '../contract/lag-views.ts';
@@ -41,8 +41,8 @@ export type ClusterEndpointServicesOptions = {
   onGroupAlert(alert: GroupAlert): void;
   onMeasurement(view: PresetBenchmarkView): void;
   /**
-   * Connects the request monitor to its subscribers. `audience` returns whether client requests and inter-broker
-   * requests have subscribers, and `push` sends them updates.
+   * Connects the request monitor to its subscribers. `audience` reports whether there are subscribers for client
+   * requests and for inter-broker requests. `push` sends them updates.
    */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };

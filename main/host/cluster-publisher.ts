@@ -1,5 +1,5 @@
-// Publishes a local cluster's view, with at most ten deltas per second. While a user is diagnosing an incident, a
-// filter hides the injected faults from pages and commands. Drill recorders get the unfiltered view.
+// Publishes the changes to a local cluster's view as deltas, batched over 100 ms. While a user is diagnosing an
+// incident, a filter hides the injected faults from pages and commands. Drill recorders get the unfiltered view.
 
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
@@ -77,8 +77,8 @@ export class ClusterPublisher {
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),
-        // Removes the filter that hides the incident's faults. Open pages still hold the filtered view, so skip a delta
-        // number to make them fetch a new snapshot.
+        // Stops hiding the incident's faults. Open pages still show the filtered view, so a delta number is skipped,
+        // which makes them fetch a new snapshot.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
           if (wasFiltering) view.skipNumber();

@@ -112,14 +112,17 @@ function createClients() {
   return { clock, runtime, clientsOf };
 }
 
-test.each([503, 429])('logs in as soon as a token endpoint has recovered from 3 s of status %i', async (status) => {
-  const { clock, clientsOf } = createClients();
-  const { token } = await startTokenEndpoint(() => (clock.monotonicMs() < 3000 ? status : null));
-  await clientsOf({ bootstrap: await startBroker(), token })().refresh([]);
-  expect(clock.monotonicMs()).toBe(3000);
-});
+test.each([503, 429])(
+  'logs in as soon as the token endpoint recovers after returning status %i for 3 s',
+  async (status) => {
+    const { clock, clientsOf } = createClients();
+    const { token } = await startTokenEndpoint(() => (clock.monotonicMs() < 3000 ? status : null));
+    await clientsOf({ bootstrap: await startBroker(), token })().refresh([]);
+    expect(clock.monotonicMs()).toBe(3000);
+  },
+);
 
-test('a longer token endpoint outage is reported as a transient error, and does not block later logins', async () => {
+test('a token endpoint outage that outlasts the retries fails with LOGIN_UNAVAILABLE, and does not block later logins', async () => {
   const { clientsOf } = createClients();
   let status: number | null = 502;
   const { token } = await startTokenEndpoint(() => status);
@@ -130,12 +133,13 @@ test('a longer token endpoint outage is reported as a transient error, and does 
   expect(client.nodeIds).toEqual([1]);
 });
 
-test('an outage during re-authentication is reported as a failed login, not as an unreachable cluster', async () => {
+test('a token endpoint outage during re-authentication is reported as a failed login, not as an unreachable cluster', async () => {
   const { clock, clientsOf } = createClients();
   let status: number | null = null;
   const { token } = await startTokenEndpoint(() => status);
   const client = clientsOf({ bootstrap: await startBroker(() => null, 3_600_000), token })();
-  // Connect to both the bootstrap address and the broker, so that no new connection can report the outage.
+  // Open the connections to the bootstrap address and to the broker in advance. The outage then hits a
+  // re-authentication and not a first login.
   await client.metadata(10_000);
   await client.send(1, metadataApi, { topics: [] });
   status = 503;
@@ -145,7 +149,7 @@ test('an outage during re-authentication is reported as a failed login, not as a
   await client.metadata(10_000);
 });
 
-test('a health check does not wait behind the retries of other logins', async () => {
+test('a health check’s login fails at once while the same broker is in login backoff', async () => {
   const { clock } = createClients();
   const gate = new LoginGate(clock);
   gate.noteFailure('a:1', new LoginError('transient', 'no token'));
@@ -169,7 +173,7 @@ test('retries the login at one-second intervals while MSK responds with "Too man
 test.each([
   ['the broker', secrets.password],
   ['the token endpoint', 'wrong'],
-])('a login that %s rejects is not repeated for a minute', async (_, password) => {
+])('a login that %s rejects is not retried for a minute', async (_, password) => {
   const { clock, clientsOf } = createClients();
   const { token, seen } = await startTokenEndpoint();
   const client = clientsOf({ bootstrap: await startBroker(() => 'Access denied'), token }, password)();
@@ -232,7 +236,7 @@ test.each([
   ['env', 'export AWS_ACCESS_KEY_ID=ASIA1\nexport AWS_SECRET_ACCESS_KEY=a/b\nexport AWS_SESSION_TOKEN=now\n'],
   ['powershell', '$Env:AWS_ACCESS_KEY_ID="ASIA1"\r\n$Env:AWS_SECRET_ACCESS_KEY="a/b"\r\n$Env:AWS_SESSION_TOKEN="now"'],
   ['process', '{"Version": 1, "AccessKeyId": "ASIA1", "SecretAccessKey": "a/b", "SessionToken": "now"}'],
-])('logs in with ~/keys, written by aws configure export-credentials --format %s', async (_, text) => {
+])('logs in to MSK with a credentials file from "aws configure export-credentials --format %s"', async (_, text) => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-home-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   writeFileSync(join(home, 'keys'), text);
@@ -251,7 +255,7 @@ test.each([
   expect(signed).toMatch(/X-Amz-Credential=ASIA1.*X-Amz-Security-Token=now/);
 });
 
-test('the clients of one external connection together start at most two logins per second on a broker', async () => {
+test('all clients of an external cluster share a limit of two logins per second per broker', async () => {
   const clock = createAdvanceableClock(1000);
   const real = nodeRuntime();
   const opened: number[] = [];

@@ -50,9 +50,12 @@ export type StartClusterOptions = {
   readonly configs?: Readonly<Record<string, string>>;
   /** Passwords by user name. Adds a secured listener that requires SASL authentication. */
   readonly users?: Readonly<Record<string, string>>;
-  /** Enables TLS on the secured listener, optionally with client certificates. */
+  /** Adds a secured listener with TLS. `clientAuth` controls whether clients must present certificates. */
   readonly tls?: { readonly clientAuth?: ClientAuth };
-  /** Applies the same security between brokers and controllers. Requires `users` or `tls`. */
+  /**
+   * Also secures the traffic between brokers and controllers, with the same `users` and `tls` settings. Requires at
+   * least one of them.
+   */
   readonly secureInternal?: boolean;
   /**
    * The host name or address that containers and other machines use to connect, such as `host.docker.internal`. Adds a
@@ -107,8 +110,8 @@ export type RunningCluster = {
   /** Resumes a broker with SIGCONT. */
   resume(brokerId: number): Promise<void>;
   /**
-   * Injects a fault, such as a network cut, slow link, error response, bad disk or clock skew. It lasts until it is
-   * cleared, or until an `error` fault has failed `count` requests.
+   * Injects a fault, such as a network cut, slow link, error response, bad disk or clock skew. Most faults last until
+   * they are cleared. An `error` fault also ends after `count` requests, and a held message is released after `forMs`.
    */
   addFault(fault: Fault): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
@@ -200,11 +203,13 @@ export type ProbeOptions = {
   readonly registryPort?: number;
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
-  /** The partition count of the input and output topics. Defaults to 2. */
+  /**
+   * The partition count of the input and output topics. Defaults to 2, or fewer if the project file specifies fewer.
+   */
   readonly partitions?: number;
   /** The probe's time limit, after which no new fault is injected. Defaults to five minutes. */
   readonly forMs?: number;
-  /** Runs only the trials whose description contains these words. */
+  /** Injects only the faults whose description in the report contains this text. */
   readonly only?: string;
 };
 

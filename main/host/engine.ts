@@ -60,7 +60,7 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> 
   readonly project?: ProjectStartOptions;
 };
 
-/** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
+/** The prefix for a drill's topic and group names when the drill runs on the user's own cluster. */
 const sharedDrillPrefix = 'drill-';
 /**
  * How long the cluster's startup waits for the preferred leader election, so that the first clients rarely see a leader
@@ -68,11 +68,13 @@ const sharedDrillPrefix = 'drill-';
  */
 const electionWaitMs = 250;
 
-/** Returns the directory of the built-in drill files, which the build puts next to the folder of the broker bundle. */
+/**
+ * Returns the directory of the built-in drill files. It is a sibling of the directory that contains the broker script.
+ */
 const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
 /**
- * The client id of a schema registry that is started for a probe. Faults do not apply to this id, so the registry's
- * requests are not mistaken for those of the probed program.
+ * The client id of a schema registry that is started for a probe. Probes ignore this id, so the registry's requests are
+ * not mistaken for those of the program under test.
  */
 const probeRegistryClientId = 'highwater-ui-registry';
 
@@ -207,8 +209,8 @@ export class Engine implements HostedCluster {
     // random, and only its owner can access it.
     const socketDirectory = join(tmpdir(), `highwater-${randomBytes(12).toString('hex')}`);
     const runtime = nodeRuntime({ privateSockets: { directory: socketDirectory, ports: [] } });
-    // The engine does not exist until `prepareCluster` returns, so the supervisor's callback looks it up in this
-    // holder.
+    // `prepareCluster` needs a callback to the engine, but the engine can only be created afterwards. This holder
+    // breaks the cycle.
     const holder: { engine: Engine | null } = { engine: null };
     const prepared = await prepareCluster(runtime, nodeProcesses(), {
       ...options,
@@ -406,7 +408,7 @@ export class Engine implements HostedCluster {
     return this.#drills.run(nameOrFile, seed);
   }
 
-  /** Returns the handlers and subscriptions that the shells serve. */
+  /** Returns this cluster's endpoint handlers and push channels. */
   api(): EngineApi {
     const { supervisor } = this;
     const done = (work: Promise<unknown>) => work.then(() => null);
@@ -477,8 +479,8 @@ export class Engine implements HostedCluster {
   }
 
   /**
-   * Reverts the cordons and quotas that an interrupted broker removal or drill left behind. If that fails, it is
-   * retried at the next start.
+   * Reverts the cordoned log directories of an interrupted broker removal, and the quotas of an interrupted drill. If
+   * that fails, it is retried at the next start.
    */
   async #restoreLeftoverQuotas(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);

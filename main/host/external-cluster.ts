@@ -50,8 +50,8 @@ export type ExternalClusterOptions = {
    */
   readonly keepsLagHistory?: boolean;
   /**
-   * If false, the cluster is not polled on connecting, and the view stays empty until `look` is called or a change to
-   * the cluster triggers a poll.
+   * If false, the initial poll of the cluster is skipped. The view then stays empty until `look()` is called or a
+   * request changes the cluster.
    */
   readonly needsView?: boolean | undefined;
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
@@ -129,7 +129,8 @@ export class ExternalCluster implements HostedCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // Read-only connections get no state directory, so they cannot revert saved throttles or offset changes.
+    // Do not give a read-only connection its state directory. Otherwise it could modify the cluster by removing saved
+    // throttles or undoing offset changes.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -239,7 +240,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  /** Does nothing, because CLI commands such as `status` do not attach to an external connection. */
+  /** Does nothing. The URL is only needed by CLI commands such as `status`, which attach to local clusters. */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {
@@ -341,12 +342,13 @@ function explainUnreachable(error: unknown): unknown {
   );
 }
 
-/** Matches the endpoints whose changes affect the cluster view. */
+/** Matches the endpoints that can change the topics, partitions or groups in the cluster view. */
 const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
 
 /**
- * Wraps the handlers to reject endpoints that need a local cluster. On a read-only connection, it also rejects every
- * change. `refreshView` refreshes the view after a change, because the next poll may be a minute away.
+ * Returns a handler for every endpoint. Endpoints that need a local cluster are rejected, and so are all changes on a
+ * read-only connection. After a change to topics or groups, `refreshView` is called, because the next poll may be a
+ * minute away.
  */
 function guardHandlers(
   own: Partial<EndpointHandlers>,

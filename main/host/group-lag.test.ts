@@ -197,7 +197,7 @@ test('a group that has never committed is reported as stalled only after new rec
   expect(alerts).toMatchObject([{ status: 'stalled', body: expect.stringContaining('The lag is unknown.') as string }]);
 });
 
-test('the lag history survives a restart with a gap for the downtime, and a damaged history file does not block startup', async () => {
+test('the lag history survives a restart, and a damaged history file is reported without blocking startup', async () => {
   const { world, disk, commit, connect } = await startCluster(10);
   await commit('billing', 4);
   await (await connect()).external.stop();

@@ -1,6 +1,6 @@
 /**
- * Runs all steps in order, even if some fail, and then throws the first error. This ensures that brokers are stopped
- * even when an earlier shutdown step hits a full disk.
+ * Runs all steps in order, even if some fail, and then throws the first error. Shutdown uses this, so that the brokers
+ * are stopped even if an earlier step fails, for example on a full disk.
  */
 export async function runAllSteps(steps: readonly (() => unknown)[]): Promise<void> {
   const errors: unknown[] = [];

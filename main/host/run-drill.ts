@@ -14,7 +14,10 @@ export type TemporaryClusterDrillOptions = {
   readonly onProgress?: (progress: DrillProgress) => void;
   /** Whether a user diagnoses and fixes the incident interactively. See DrillRunOptions. */
   readonly isOnCall?: boolean;
-  /** Receives the run, so that the caller can abort or interact with it, and the cluster's bootstrap servers. */
+  /**
+   * Called when the drill starts, with the run and the cluster's bootstrap servers. The caller can use the run to abort
+   * it or interact with it.
+   */
   readonly onStart?: (run: DrillRun, bootstrap: string) => void;
 };
 

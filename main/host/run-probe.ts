@@ -14,9 +14,9 @@ import { readProgramFiles } from './project/program-setup.ts';
 const partitionsDefault = 2;
 
 /**
- * Validates the files that the plan references, and returns the partition count for the probe's topics. Unless a count
- * is given, the default is lowered to the smallest count that the project file sets for these topics, because
- * partitions can be added later but not removed. Throws ClusterError or ProjectFileError.
+ * Validates the probe's project and schema files, and returns the partition count for its topics. Without a `given`
+ * count, it uses the default, or the project file's count if that is lower, because partitions cannot be removed later.
+ * Throws ClusterError or ProjectFileError.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);
@@ -70,7 +70,7 @@ export async function runProbeOnExistingCluster(
   }
 }
 
-/** Throws ClusterError when the topics can't be used. */
+/** Creates the probe's topics and runs the probe. Throws ClusterError if the topics cannot be used. */
 async function runProbe(world: DrillEnvironment, options: ProbeSettings): Promise<ProbeReport> {
   await createProbeTopics(world, options.plan, options.partitions);
   const run = new ProbeRun({ ...options, world });

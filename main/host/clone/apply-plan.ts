@@ -14,7 +14,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 export type CloneTarget = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
-  /** A client of the clone, which the caller closes. */
+  /** A client connected to the clone. The caller closes it. */
   readonly client: ClusterClient;
   /** Called after each batch with the number of finished items. It may throw to cancel the work. */
   readonly onProgress?: (done: number, total: number) => void;
@@ -55,8 +55,8 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Cl
 }
 
 /**
- * Returns the topic's replica assignment with each partition cut to the topic's smallest replica count. Kafka creates a
- * topic only if all its partitions have the same number of replicas.
+ * Returns the topic's replica assignment with every partition trimmed to the same, smallest replica count. Kafka
+ * rejects a new topic whose partitions have different replica counts.
  */
 export function withEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
   const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
@@ -84,7 +84,10 @@ async function addRemainingReplicas({ client, runtime }: CloneTarget, topics: re
   });
 }
 
-/** Creates groups by committing the given offsets, which must be offsets of the clone. Throws ClusterError. */
+/**
+ * Creates groups by committing their offsets. The offsets must already be translated to the clone's logs. Throws
+ * ClusterError.
+ */
 export async function createCloneGroups(target: CloneTarget, groups: readonly CloneGroup[]): Promise<void> {
   const coordinator = new GroupCoordinatorClient(target.client, target.runtime.clock);
   await target.client.refresh(null);

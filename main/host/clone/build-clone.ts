@@ -1,4 +1,5 @@
-// Builds a clone in a data directory: starts its brokers, adds topics, schemas, records and groups, and stops them.
+// Builds a clone in a data directory. It starts the clone's brokers, adds the topics, schemas, records and groups, and
+// then stops the brokers.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -25,7 +26,7 @@ import { requesterOf, summarizeClone, topicsWithRecords, type PreparedClone, typ
 import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
 export type RecordsRequest = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
-  /** True if the masking secret was generated, and the user does not know it. */
+  /** True if Highwater generated the masking secret, so the user cannot supply it again. */
   readonly isSecretTemporary: boolean;
 };
 
@@ -37,12 +38,12 @@ export type BuildOptions = {
   /** The clone's data directory. The caller must have checked that it is empty or contains only an unfinished clone. */
   readonly dataDir: string;
   /**
-   * If true, the build continues the unfinished clone in the directory, and `prepared` must contain that clone's plan.
-   * If false, an unfinished clone in the directory is replaced.
+   * If true, the build resumes the unfinished clone in the directory, and `prepared` must contain that clone's plan. If
+   * false, the build starts over.
    */
   readonly resumes: boolean;
   readonly brokerScript: string;
-  /** Returns the first client port of the finished clone. */
+  /** Returns the client port that the first broker will use once the clone is finished. */
   readonly choosePort: (brokerCount: number) => Promise<number>;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: CloneProgress) => void;

@@ -11,7 +11,7 @@ export class CloneNotes {
     for (const subject of subjects) note.subjects.add(subject);
   }
 
-  /** Like `add`, but does nothing if there are no subjects. */
+  /** Adds a note about the given subjects (such as topic names), unless the list is empty. */
   addFor(kind: CloneNote['kind'], text: string, subjects: readonly string[]): void {
     if (subjects.length > 0) this.add(kind, text, subjects);
   }

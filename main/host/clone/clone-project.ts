@@ -10,7 +10,7 @@ import { withEqualReplicaCounts } from './apply-plan.ts';
 import { CloneNotes } from './clone-notes.ts';
 import type { PreparedClone } from './read-source.ts';
 
-/** The prefix of the broker settings with which Kafka creates each of its internal topics. */
+/** For each internal topic, the prefix of the broker settings that control its creation. */
 const settingPrefixes: Readonly<Record<string, string>> = {
   __consumer_offsets: 'offsets.topic',
   __transaction_state: 'transaction.state.log',
@@ -39,8 +39,8 @@ export function convertCloneToProject({
 }
 
 /**
- * Returns the broker settings that make Kafka create an internal topic like the source's. They are derived from the
- * existing topic, because the source brokers' own settings may have changed since it was created.
+ * Returns the broker settings that make Kafka create an internal topic with the same layout as in the source. They are
+ * derived from the topic itself, because the source's broker settings may have changed since it was created.
  */
 function internalTopicSettings(topic: CloneTopic): [string, string][] {
   if (!isInternalTopic(topic.name)) return [];

@@ -23,7 +23,7 @@ const subject = (name: string, texts: readonly string[], firstId = 1): ExportedS
 const differences = (first: ComparedCluster, second: ComparedCluster): string[] =>
   compareClusters([first, second], null).differences.map((each) => Object.values(each).slice(1).join('|'));
 
-test('reports missing topics, and different layouts and explicit settings', () => {
+test('reports missing topics and differences in partition count, replication factor and explicit settings', () => {
   const first = withTopics([topicShape('a', [[1]], { 'retention.ms': '5' }), topicShape('b')]);
   expect(differences(first, withTopics([topicShape('a'), topicShape('c')]))).toEqual([
     'a|partitions|1|3',
@@ -34,7 +34,7 @@ test('reports missing topics, and different layouts and explicit settings', () =
   ]);
 });
 
-test('different defaults, an explicit default, list order and replica placement are not differences', () => {
+test('ignores differences in inherited defaults, list order and replica placement, and an explicitly set default', () => {
   const first = topicShape('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
   const second = topicShape('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
   const otherDefaults = { ...second, effectiveSettings: { ...second.effectiveSettings, 'min.insync.replicas': '1' } };

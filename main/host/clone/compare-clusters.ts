@@ -16,7 +16,7 @@ import { parseTopicPattern } from './topic-pattern.ts';
 
 export type ComparedCluster = {
   readonly shape: ClusterShape;
-  /** Null if no registry is known. A string is the reason why the registry could not be read. */
+  /** The cluster's schemas, or a string with the reason why they could not be read. Null if no registry is known. */
   readonly schemas: ExportedSchemas | string | null;
 };
 
@@ -88,8 +88,8 @@ function pairUp<Item>(lists: Pair<readonly Item[]>, nameOf: (item: Item) => stri
 }
 
 /**
- * Lists the differences between paired items. An item that is missing in one cluster is not reported if `mayHide`
- * indicates that it might exist there but could not be read.
+ * Lists the differences between two clusters' topics or subjects. An item is not reported as missing from a cluster if
+ * `mayHide` returns true, which means that it may exist there but could not be read.
  */
 function listDifferences<Item>(
   kind: ClusterDifference['kind'],

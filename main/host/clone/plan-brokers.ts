@@ -1,5 +1,6 @@
-// Decides a clone's brokers and voters. If the source has too many brokers, replicas move to the brokers that are kept,
-// within their rack wherever possible, so that the loss of a rack has the same effect as in the source. Pure.
+// Chooses a clone's brokers and quorum voters. If the source has too many brokers, some are left out and their replicas
+// move to the others. Replicas stay in their rack where possible, so that losing a rack has the same effect as in the
+// source. Pure.
 
 import type { CloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
@@ -15,7 +16,7 @@ export type BrokerChoices = {
 export type PlannedBrokers = {
   readonly brokers: readonly CloneBroker[];
   readonly isReduced: boolean;
-  /** Maps the replicas of one of the topic's partitions to brokers of the clone. */
+  /** Maps a partition's replicas in the source to broker ids of the clone. */
   readonly place: (topic: string, replicas: readonly number[]) => readonly number[];
 };
 
@@ -42,7 +43,7 @@ export function planBrokers(
 
 const brokerName = ({ id }: { readonly id: number }): string => `broker ${id}`;
 
-/** Orders brokers so that the first of each rack come first, then the second of each rack, and so on. */
+/** Orders brokers round-robin across racks: one broker from each rack, then a second from each, and so on. */
 function acrossRacks(brokers: readonly ShapeBroker[]): ShapeBroker[] {
   const racks = [...groupBy(brokers, ({ rack }) => rack).values()];
   const ranked = racks.flatMap((members) => members.map((broker, rank) => ({ broker, rank })));
@@ -71,8 +72,8 @@ function createPlacer(
 ): PlannedBrokers['place'] {
   const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
   const keptIds = new Set(kept.map(({ id }) => id));
-  // Do not move other brokers' replicas onto the brokers in `unchangedIds`, which must keep exactly the replicas that
-  // they have in the source.
+  // The brokers in `unchangedIds` receive no extra replicas, because they must host exactly what they host in the
+  // source.
   const receivers = kept.filter(({ id }) => !unchangedIds.includes(id));
   return (topic, replicas) => {
     const used = new Set(replicas.filter((id) => keptIds.has(id)));

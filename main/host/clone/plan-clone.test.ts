@@ -38,13 +38,13 @@ test.each([
   ['remote.storage.enable', 'true'],
   ['leader.replication.throttled.replicas', '0:1'],
   ['preallocate', 'true'],
-])('reports %s=%s instead of cloning it', (name, value) => {
+])('the topic config %s=%s is not cloned, and is listed as left out', (name, value) => {
   const plan = planClone(clusterShape({ topics: [topicShape('orders', undefined, { [name]: value })] }));
   expect(topicOf(plan, 'orders')?.configs).toEqual({});
   expect(plan.notes).toEqual([{ kind: 'left-out', text: expect.stringContaining(name), subjects: ['orders'] }]);
 });
 
-test('a partition that is being moved gets its target replicas', () => {
+test('a partition that is being reassigned is cloned with its target replicas', () => {
   const moving = topicShape('orders', [{ replicas: [3, 2, 1], move: { adding: [3], removing: [1] } }]);
   expect(topicOf(planClone(clusterShape({ topics: [moving] })), 'orders')?.replicaAssignment).toEqual([[3, 2]]);
 });
@@ -62,7 +62,7 @@ test('the plan’s notes list the unselected topics and groups, and the data tha
   expect(noted(plan, /not authorized/)).toEqual(['orders']);
 });
 
-test('dedicated controllers are replaced by brokers of different racks, or added on request', () => {
+test('brokers in different racks replace dedicated controllers as voters, unless addsControllers is set', () => {
   const brokers = ['a', 'a', 'b', 'b', 'c'].map((rack, index) => brokerShape(index + 1, rack));
   const quorum = { leaderId: 100, voters: [100, 101, 102].map((id) => ({ id, isCaughtUp: true })) };
   const voters = (plan: ClonePlan) => plan.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id);
@@ -70,7 +70,7 @@ test('dedicated controllers are replaced by brokers of different racks, or added
   expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
 });
 
-test('a cluster with too many replicas is reduced to one representative topic for each kind of risk', () => {
+test('a cluster with too many replicas is reduced to one topic for each way in which an outage can affect a partition', () => {
   const healthy = Array.from({ length: 20 }, (_, index) => topicShape(`healthy-${index}`));
   const single = [topicShape('on-1', [[1]]), topicShape('also-on-1', [[1]]), topicShape('on-2', [[2]])];
   const wide = topicShape('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);

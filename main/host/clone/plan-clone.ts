@@ -1,4 +1,4 @@
-// Turns a cluster's shape into the plan of a local cluster. Pure.
+// Plans a local clone of a cluster from its ClusterShape (its brokers, topics and groups). Pure.
 
 import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
@@ -12,8 +12,8 @@ export type ClonePlanOptions = {
   /** Selects the topics to clone. The internal topics are always cloned. */
   readonly includesTopic?: (name: string) => boolean;
   /**
-   * The maximum number of brokers. If the source has more, some are left out, and their replicas move to the remaining
-   * brokers.
+   * The target maximum number of brokers. If the source has more, some are left out, and their replicas move to the
+   * others. The clone can exceed it to fit the voters, `keptBrokerIds` and the largest replication factor.
    */
   readonly brokersMax?: number | undefined;
   /**
@@ -21,7 +21,7 @@ export type ClonePlanOptions = {
    * are cloned.
    */
   readonly replicasMax?: number | undefined;
-  /** Brokers that are never left out, and that keep exactly their own replicas. */
+  /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
   readonly keptBrokerIds?: readonly number[];
   /**
    * Adds the source's dedicated controllers as brokers without replicas, so that stopping a broker does not affect the
@@ -66,7 +66,7 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   };
 }
 
-/** Returns the replicas that a partition has once its move, if any, is complete. */
+/** Returns the replicas that a partition will have once any reassignment is complete. */
 function targetReplicas({ replicas, move }: ShapePartition): readonly number[] {
   return replicas.filter((id) => move?.removing.includes(id) !== true);
 }

@@ -9,8 +9,8 @@ import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
 /**
- * Matches the configs for which Highwater's local clusters override Kafka's default. They must be set explicitly even
- * if the source uses Kafka's default.
+ * Matches the configs whose default in Highwater differs from Kafka's. A clone must set them explicitly, even if the
+ * source uses Kafka's default.
  */
 const ownDefaults = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 
@@ -24,7 +24,7 @@ const harmfulSettings: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^preallocate$/, 'it would fill the disk with empty segments'],
 ];
 
-/** Returns why a topic setting is not cloned, or null if it is. */
+/** Returns the reason why a topic setting cannot be cloned, or null if it can. */
 function exclusionReason(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
   if (definition === undefined) return 'Apache Kafka 4.3 has no such setting';
@@ -43,14 +43,13 @@ function inheritedSettings({ explicitSettings, effectiveSettings }: ShapeTopic):
 
 export type PlannedDefaults = {
   readonly brokerSettings: ConfigValues;
-  /** The values that topics inherit in the clone, by the name of the topic setting. */
+  /** The default values that the clone's topics inherit from its brokers, keyed by topic config name. */
   readonly topicDefaults: ReadonlyMap<string, string>;
 };
 
 /**
- * Chooses broker configs so that the clone's topics inherit the same default values as the source's topics. The
- * defaults are derived from the topics' configs, because a user who may describe topics is often not authorized to
- * describe brokers.
+ * Chooses broker configs so that the clone's topics inherit the same defaults as the source's topics. The defaults are
+ * inferred from the topics' configs, because users are often not authorized to describe brokers.
  */
 export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): PlannedDefaults {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);

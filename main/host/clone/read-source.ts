@@ -66,8 +66,8 @@ export async function prepareClone(source: Requester, selection: SourceSelection
   }
   const plan = planClone(shape, { includesTopic, brokersMax, replicasMax });
   const cloned = new Set(plan.topics.map(({ name }) => name));
-  // If records are copied, copy all subjects, including those of topics that are not cloned. A record may carry the id
-  // of another topic's schema, as in a dead-letter topic.
+  // When records are copied, keep the subjects of all topics, even those that are not cloned. A record may use another
+  // topic's schema, as in a dead-letter topic.
   const except = withRecords ? [] : names.filter((name) => !cloned.has(name)).flatMap(subjectsOfTopic);
   const schemas = withSchemas ? await readSchemas(source, except) : null;
   const notes = new CloneNotes();
@@ -96,7 +96,7 @@ function noteSchemas({ level, subjects, unread }: ExportedSchemas, isPartial: bo
   for (const { subject, reason } of unread) notes.add('not-read', `Subjects: ${reason}`, [subject]);
 }
 
-/** Also matches the configuration topics of the Connect workers inside MirrorMaker 2. */
+/** Whether the name is that of a Kafka Connect config topic, including MirrorMaker 2's. */
 const isConnectConfigTopic = (name: string): boolean =>
   /connect(?:[._-].*)?[._-]configs?$/i.test(name) || /^mm2-configs\b/.test(name);
 

@@ -1,8 +1,7 @@
-// Reduces a cluster's topics to one representative for each distinct risk. Pure.
+// Shrinks a large cluster to a few topics that fail in the same ways as the whole cluster. Pure.
 //
-// A risk is a combination of a partition's durability settings and the effect on that partition of losing a particular
-// broker or rack. For every broker and rack, the reduced cluster therefore shows the same kinds of failure as the
-// source.
+// A "risk" here is one way for a partition to fail, such as "a partition with these durability settings goes offline
+// when broker 2 stops". At least one partition is kept for every distinct risk.
 
 import type { CloneTopic } from '../../contract/clone-views.ts';
 import type { ShapeTopic } from '../../contract/cluster-shape.ts';
@@ -31,9 +30,9 @@ function risksOf(topic: ShapeTopic, replicas: readonly number[], racks: Racks): 
 }
 
 /**
- * Returns the topics that are needed to represent every risk, even if they exceed `replicasMax`. A topic keeps all its
- * partitions if they fit within the limit. Otherwise only its trailing partitions are dropped, so that the remaining
- * ones keep their numbers.
+ * Returns enough topics to show every way in which the source's partitions can fail, even if that exceeds
+ * `replicasMax`. To save replicas, a topic may lose its last partitions. Earlier ones are never dropped, so partition
+ * numbers stay the same.
  */
 export function reduceTopics(
   topics: readonly PlacedTopic[],

@@ -3,18 +3,16 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { compileTopicRegex, InvalidRegex } from '../../wire/protocol/topic-regex.ts';
 
-/**
- * Detects a regular expression: it matches `.*` and the characters that cannot occur in a topic name or a wildcard
- * pattern.
- */
+/** A pattern is treated as a regular expression if it contains `.*` or one of these special characters. */
 const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 
 /** Splits a pattern at commas. A pattern with a regular expression quantifier such as `{2,3}` is not split. */
 const entriesOf = (pattern: string): string[] => (/\{\d*,\d*\}/.test(pattern) ? [pattern] : pattern.split(','));
 
 /**
- * A pattern is a comma-separated list of names with the wildcards `*` and `?`, or a regular expression for the whole
- * name. An empty pattern selects every topic. Throws ClusterError.
+ * Returns a function that tests topic names against a pattern. The pattern is a comma-separated list of names with the
+ * wildcards `*` and `?`, or of regular expressions for whole names. An empty pattern selects every topic. Throws
+ * ClusterError.
  */
 export function parseTopicPattern(pattern: string): (topic: string) => boolean {
   if (pattern.trim() === '') return () => true;

@@ -1,7 +1,8 @@
-// The files of a clone that is being built. `unfinished-clone.json` is written first and removed last, and no cluster
-// starts in a directory that has it. An interrupted clone therefore never looks complete.
+// The files of a clone that is being built. `unfinished-clone.json` exists from the start of the build until it
+// completes, and the user cannot start a cluster in a directory that has it. An interrupted clone therefore never looks
+// complete.
 //
-// The files hold neither the address and login of the source, nor the masking secret, nor a filter expression.
+// These files never contain the source's address or credentials, the masking secret or the filter expression.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -17,7 +18,7 @@ const noteKind = v.picklist(['left-out', 'changed', 'not-read']);
 const unfinishedCloneSchema = v.object({
   sourceClusterId: v.nullable(v.string()),
   topicPattern: v.string(),
-  /** True if the masking secret was generated. It is then lost when the process ends. */
+  /** True if Highwater generated the masking secret. Such a secret is lost when the process ends. */
   isSecretTemporary: v.boolean(),
   plan: v.object({
     brokers: v.array(v.object({ id: v.number(), rack: v.nullable(v.string()), isVoter: v.boolean() })),
@@ -50,7 +51,10 @@ export function canResume(directory: ClusterDirectory): boolean {
   return directory.isUnfinishedClone && checkpointStoreOf(directory).read() !== null;
 }
 
-/** Throws ClusterError unless the directory is missing, is empty or holds an unfinished clone. */
+/**
+ * Checks that a clone can be built in the directory, which must be missing, empty or an unfinished clone. Throws
+ * ClusterError otherwise.
+ */
 export function requireCloneDestination(disk: Disk, directory: ClusterDirectory): void {
   const { path } = directory;
   if (!disk.exists(path) || directory.isUnfinishedClone) return;

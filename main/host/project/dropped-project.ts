@@ -1,6 +1,6 @@
-// Creates a cluster from a project file that the user uploads in the UI, together with the schema and seed files that
-// it references. A browser does not reveal file paths, so the uploaded contents are stored in
-// `DIR/highwater/project.json` until a start of the cluster has applied them completely.
+// Creates a cluster from a project file that the user uploads in the UI, together with its schema and seed files.
+// Browsers do not reveal file paths, so the contents are stored in the data directory, in `highwater/project.json`.
+// That file is removed once the project has been applied completely.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -46,6 +46,7 @@ export async function createProjectWorkspace(
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
   // Validate the seed files before creating the workspace, because the user cannot correct them once they are stored.
+  // The schemas are not registered yet, so use a dummy id.
   const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
     await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });

@@ -72,7 +72,7 @@ test.each([
   ['retention.ms: ', '- retention.ms=', 'line 7: topics.orders.configs: must be a map'],
   ['topics:', 'services:', /line 3: .* compose file; .* init --from/],
   ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string(?!.*123)/],
-])('replacing %s with %s is an error that names the line', (before, after, message) => {
+])('replacing %s with %s in a valid project file gives an error with the line number', (before, after, message) => {
   expect(() => load(project.replace(before, after))).toThrow(message);
 });
 
@@ -96,7 +96,7 @@ test.each([
   ['orders.jsonl', lines],
   ['ORDERS.JSONL', Buffer.from(`\ufeff${lines.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['orders.csv', Buffer.from('ID;Paid\r\n1;TRUE\r\nü;FALSE\r\n', 'latin1')],
-])('the seed %s is encoded with the schema', async (file, content) => {
+])('the records of the seed file %s are encoded with the topic’s schema', async (file, content) => {
   expect(await seedOf(`schema: order.avsc, seed: ${file}`, file, content)).toEqual([
     '1 0000000009023101',
     'ü 000000000904c3bc00',
@@ -110,6 +110,9 @@ test.each([
   ['seed: { file: s.jsonl, key: orderId }', lines, 'has the field "orderId"'],
   ['seed: s.jsonl, configs: { cleanup.policy: compact }', '{"a":1}', 'line 1 of s.jsonl has no key'],
   ['seed: s.csv', 'red,green\nblue,black\n', 'may be a header'],
-])('the seed of { %s } is rejected before a record is written', async (settings, content, message) => {
-  await expect(seedOf(settings, /s\.(jsonl|csv)/.exec(settings)?.[0] ?? '', content)).rejects.toThrow(message);
-});
+])(
+  'an invalid seed file is rejected before any record is written, with the settings { %s }',
+  async (settings, content, message) => {
+    await expect(seedOf(settings, /s\.(jsonl|csv)/.exec(settings)?.[0] ?? '', content)).rejects.toThrow(message);
+  },
+);

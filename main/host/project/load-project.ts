@@ -1,5 +1,5 @@
-// Converts a project file into a project. It finds every mistake that can be found without a cluster, and reports each
-// with its line.
+// Parses and validates a project file and its schema files, without a cluster. Each mistake is reported with its line
+// number.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
@@ -104,8 +104,8 @@ function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Proj
 }
 
 /**
- * Validates a topic's replication factor and replica assignment against the project's brokers. If the project file has
- * no broker count, the checks that depend on it are left to the controller.
+ * Validates a topic's replication factor and replica assignment against the project's brokers. If the file does not
+ * specify the number of brokers, the controller checks that limit later.
  */
 function checkReplicas(
   name: string,
@@ -180,8 +180,9 @@ export function loadSchema(
 }
 
 /**
- * Loads a topic's seed definition and checks that its file is readable. The records are validated only when they are
- * about to be written, because a topic that was seeded earlier may since have got a schema that they do not match.
+ * Loads a topic's seed definition and checks that its file is readable. The records are validated later, just before
+ * they are written. An already seeded topic may have a newer schema that they no longer match, and that is not an
+ * error.
  */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };

@@ -20,7 +20,10 @@ export type ProgramSetupContext = {
 
 type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectSchema | null };
 
-/** Reads and checks the files that a plan names. Throws ClusterError or ProjectFileError. */
+/**
+ * Reads and validates the project file and the schema file that a probe's plan refers to. Throws ClusterError or
+ * ProjectFileError.
+ */
 export function readProgramFiles(disk: Disk, { file, schema, message, directory }: ProgramPlan): ProgramFiles {
   return {
     project: file === null ? null : readProject(disk, resolvePath(directory, file)),
@@ -28,7 +31,10 @@ export function readProgramFiles(disk: Disk, { file, schema, message, directory 
   };
 }
 
-/** Resolves with the registered schemas of each input topic. Throws ClusterError or ProjectFileError. */
+/**
+ * Sets up the registry, topics and schemas that the program needs, and resolves with the schemas of each input topic.
+ * Throws ClusterError or ProjectFileError.
+ */
 export async function prepareProgram(
   { disk, handlers, enableRegistry, applyProject }: ProgramSetupContext,
   plan: ProgramPlan,

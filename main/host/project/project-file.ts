@@ -112,7 +112,7 @@ export type ProjectFileCluster = v.InferOutput<typeof cluster>;
 export type ProjectFileTopic = v.InferOutput<typeof topic>;
 export type ProjectFileAcl = v.InferOutput<typeof acl>;
 
-/** An invalid project file. Each problem gives the line, the mistake and a fix. */
+/** An invalid project file. Each listed problem has a line number and a description. */
 export class ProjectFileError extends InvalidFileError {
   readonly code = 'BAD_PROJECT_FILE';
   readonly advice = 'docs/PROJECT-FILE.md describes the format; docs/highwater.schema.json gives editors completion';
@@ -121,7 +121,7 @@ export class ProjectFileError extends InvalidFileError {
   }
 }
 
-/** `where` names the file in errors. Throws ProjectFileError. */
+/** Parses a project file. `where` is the file name to show in errors. Throws ProjectFileError. */
 export function parseProjectFile(source: string, where: string): ParsedYamlFile<ProjectFile> {
   return parseYamlFile(source, {
     schema: projectSchema,

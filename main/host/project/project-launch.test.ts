@@ -7,7 +7,7 @@ import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { loadProject, standardAuthorizer } from './load-project.ts';
 import { mergeProjectOptions } from './project-launch.ts';
 
-/** Returns the report for a start on a stored cluster of one broker in rack a. */
+/** Applies a project file to an existing cluster with one broker in rack a, and returns the changes and warnings. */
 function laterStart(text: string, configs: Record<string, string>) {
   const { disk } = nodeRuntime();
   const dataDir = mkdtempSync(join(tmpdir(), 'project-launch-'));
@@ -25,7 +25,7 @@ function laterStart(text: string, configs: Record<string, string>) {
   return mergeProjectOptions(disk, { dataDir }, project).project.launch;
 }
 
-test('restarting a stored cluster reports exactly the cluster settings that the project file changes', () => {
+test('starting an existing cluster reports exactly the settings that the project file changes', () => {
   expect(laterStart('cluster: { racks: [a], port: 9092, profile: laptop }', {})?.changes).toEqual([]);
   const changed = 'cluster: { racks: [b], port: 9093, profile: kafka, logDirs: 2, schemaRegistry: true, tls: true }';
   expect(laterStart(changed, {})?.changes).toEqual([
@@ -38,7 +38,7 @@ test('restarting a stored cluster reports exactly the cluster settings that the 
   ]);
 });
 
-test('restarting a stored cluster warns about stored settings that the project file lacks, unless Kafka ignores them', () => {
+test('starting an existing cluster warns about its settings that are missing from the project file, except unknown ones', () => {
   const stored = { 'log.retention.hourz': '1', 'num.partitions': '2', 'authorizer.class.name': standardAuthorizer };
   expect(laterStart('cluster: {}', stored)?.warnings).toEqual([
     'highwater.yaml: the authorizer stays on, although the file has no ACLs',

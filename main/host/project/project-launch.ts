@@ -18,9 +18,7 @@ type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | '
 /** A project to apply once the brokers are running. */
 export type ProjectStartOptions = {
   readonly project: Project;
-  /**
-   * The changes and warnings from applying the project's cluster settings, which happened before the brokers started.
-   */
+  /** The changes and warnings for the project's `cluster` section, which was applied before the brokers started. */
   readonly launch?: ProjectReport;
   /** Called when everything has been applied, including the records that are generated in the background. */
   readonly onComplete?: () => void;
@@ -53,8 +51,8 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     ...(port === undefined ? {} : { port }),
     ...(profile === undefined ? {} : { profile }),
     ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
-    // If a port was given explicitly, ignore the project's registry port and derive it from that port. Otherwise a
-    // second cluster of the same project would fail with a port conflict.
+    // If the user gave a broker port, ignore the project's registry port, so that the registry port is derived from the
+    // user's. Otherwise two clusters of the same project would conflict.
     ...(schemaRegistryPort === undefined || given.port !== undefined ? {} : { schemaRegistryPort }),
     logDirs,
     ...given,

@@ -41,7 +41,7 @@ export class ProjectRun {
     this.#report = { changes: [...(launch?.changes ?? [])], warnings: [...(launch?.warnings ?? [])] };
   }
 
-  /** Resolves when everything is applied, except for records that are generated at a rate. Throws ClusterError. */
+  /** Applies the project. Rate-limited seeding continues in the background after this resolves. Throws ClusterError. */
   async apply(): Promise<ProjectReport> {
     const { runtime, project, directory, onComplete } = this.#options;
     const store = openSeedProgress(directory);
@@ -51,8 +51,8 @@ export class ProjectRun {
       clock: runtime.clock,
       report: this.#report,
       isStopped: () => this.#isStopped,
-      // Reject writes of the seeding progress after `stop`, because the data directory may by then have been deleted or
-      // locked by another process.
+      // Stop saving the seeding progress once `stop` has been called. The data directory may by then have been deleted,
+      // or locked by another process.
       store: {
         ...store,
         set: (...entry: Parameters<typeof store.set>) => this.#unlessStopped(() => store.set(...entry)),
@@ -104,7 +104,7 @@ export class ProjectRun {
     }
   }
 
-  /** Returns null if the registry rejects one of the schemas as incompatible. */
+  /** Registers a topic's key and value schemas. Returns null if the registry rejects one of them as incompatible. */
   async #registerSchemas({ name, keySchema, schema }: ProjectTopic): Promise<SeedSchemas | null> {
     const key = keySchema && (await this.#register(keySchema, ['topics', name, 'keySchema']));
     const value = schema && (await this.#register(schema, ['topics', name, 'schema']));

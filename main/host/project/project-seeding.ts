@@ -1,6 +1,5 @@
-// Writes the seed records (the initial data) of a project's topics that have not been seeded yet. A seed is written
-// before the cluster is reported as ready, unless it has a rate, in which case it is written afterwards in the
-// background.
+// Writes the seed records (the initial data) of a project's topics that have not been seeded yet. Seeding normally
+// finishes before the cluster is reported as ready. A seed with a rate limit is written afterwards, in the background.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -33,8 +32,9 @@ const batchRecordsMax = 2000;
 const pacedBatchesPerSecond = 2;
 
 /**
- * Writes a topic's seed records unless it is already seeded. If the seed has a rate, returns a function that writes
- * them instead. `schemas` is null if the registry rejected one of the topic's schemas. Throws ClusterError.
+ * Writes a topic's seed records unless the topic is already seeded. For a rate-limited seed, it writes nothing and
+ * returns a task to run in the background. `schemas` is null if the registry rejected one of the topic's schemas.
+ * Throws ClusterError.
  */
 export async function seedTopic(
   context: SeedingContext,
@@ -97,10 +97,7 @@ export async function seedTopic(
   };
 }
 
-/**
- * Limits seeding to `perSecond` records per second. If the cluster is slow, later batches are delayed too, and are not
- * sent faster to catch up.
- */
+/** Limits seeding to `perSecond` records per second. After a slow batch, it does not speed up to catch up. */
 function pacing(
   perSecond: number,
   { clock, isStopped }: SeedingContext,

@@ -13,7 +13,8 @@ export function checkProjectShape(value: unknown): ShapeProblem[] {
   const convert = 'convert it with: highwater init --from FILE';
   if (file.has('services')) return [{ path: ['services'], message: `this is a compose file; ${convert}` }];
   if (file.get('kind') === 'KafkaTopic') return [{ path: ['kind'], message: `this is a Strimzi file; ${convert}` }];
-  // Valibot reads a list as a map with the keys 0, 1 and so on, so `users: [alice:secret]` would create the user "0".
+  // Reject a list where a map is expected. Valibot would accept it as a map with the keys 0, 1 and so on, so `users:
+  // [alice:secret]` would create the user "0".
   const requireMap = (path: YamlPath, example: string): ShapeProblem[] => {
     const found = path.reduce((parent: unknown, key) => entriesOf(parent).get(String(key)), value);
     const isList = Array.isArray(found) && found.length > 0;

@@ -20,7 +20,10 @@ export type ApplyTopicsContext = {
 
 const metadataTimeoutMs = 10_000;
 
-/** Resolves with the names of the new topics, once every partition has a leader. Throws ClusterError. */
+/**
+ * Creates or updates the project's topics. Resolves with the names of the created topics once the new partitions have
+ * leaders. Throws ClusterError.
+ */
 export async function applyTopics(context: ApplyTopicsContext): Promise<ReadonlySet<string>> {
   const { runtime, bootstrap, client, project, report } = context;
   const { topics } = project;

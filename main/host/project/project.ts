@@ -1,4 +1,4 @@
-// A project: the checked content of highwater.yaml and of the schema files that it names.
+// Types for a project, which is the validated content of highwater.yaml and its schema files.
 
 import type { AclView } from '../../contract/endpoints/access.ts';
 import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
@@ -43,8 +43,8 @@ export type Project = {
   /** Likely mistakes that do not prevent a start. */
   readonly warnings: readonly string[];
   /**
-   * Prefixes a message with the project file's name and the line number of a setting. The line number is omitted if the
-   * file does not have that section.
+   * Prefixes a message with the project file's name and the line number of the setting at `path`. The line number is
+   * omitted if the file lacks the setting's top-level section.
    */
   readonly locate: (path: YamlPath, message: string) => string;
 };

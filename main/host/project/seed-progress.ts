@@ -16,12 +16,15 @@ const progressSchema = v.variant('state', [
     checksum: v.number(),
     /** The number of seed records up to and including the current batch. */
     sent: count,
-    /** The registry's ids of the key and value schemas, which are part of the records' bytes. */
+    /**
+     * The registry ids of the key and value schemas. They are embedded in the records, so seeding cannot resume if they
+     * change.
+     */
     schemaIds: v.string(),
     /** The end offset of each partition before the batch was first sent. */
     endOffsets: v.array(count),
   }),
-  /** `source` identifies the seed's content, so that a later change can be reported. */
+  /** Seeding is complete. `source` is a fingerprint of the seed, used to warn if the seed changes later. */
   v.object({ state: v.literal('complete'), source: v.string() }),
 ]);
 
@@ -33,7 +36,7 @@ export type SeedProgressStore = {
   set(topicId: string, progress: SeedProgress): void;
 };
 
-/** Throws ClusterError if the file is damaged. */
+/** Opens the cluster's seeding progress file. Throws ClusterError if it is damaged. */
 export function openSeedProgress(directory: ClusterDirectory): SeedProgressStore {
   const entries = directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
   return {

@@ -82,8 +82,7 @@ function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: Gener
     },
     seededRandom,
   );
-  // Generate one record now, so that a schema for which no value can be generated fails before the cluster is reported
-  // as ready.
+  // Generate one record now, so that an unusable schema fails the startup and not the background seeding.
   make(0);
   return function* (): Iterable<SeedRecord> {
     for (let index = 0; index < count; index++) {
@@ -93,8 +92,8 @@ function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: Gener
 }
 
 /**
- * Detects a seed file's format as the import dialog does. Where the dialog would ask the user (whether the first line
- * is a header, and the order of day and month), the project file must specify the choice.
+ * Detects a seed file's format. If the header line or the date order is ambiguous, this throws an error that asks the
+ * user to specify it in the project file.
  */
 async function inspect({ path, choices }: FileSeed, source: ImportSource): Promise<InspectedFile> {
   let view: InspectedFile | null = null;
@@ -125,14 +124,17 @@ async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: 
       yield { ...record, key: encodeKey(record.key, origin), value: encodeValue(record.value, origin), origin };
     }
   }
-  // Fail if no record has the configured key field. The name `key` is exempt, because it is also the default for JSON
-  // files whose records have no key.
+  // Fail if no record has the configured key field. Skip this check for a field named `key`, because that is also the
+  // default for JSON files without keys.
   if (keyColumn !== null && keyColumn !== 'key' && !hasKeyColumn) {
     throw new UnreadableFile(`no record of ${source.fileName} has the field "${keyColumn}" for the key`);
   }
 }
 
-/** Returns a function that encodes a key or value. Tombstones, and parts without a schema, stay unchanged. */
+/**
+ * Returns a function that encodes a key or value with the schema. The function returns the bytes unchanged if they are
+ * null or there is no schema.
+ */
 function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
   const writer = schema && createMessageWriter(schema).writing(schema.message);
   const form = schema !== null && isTable ? buildFormForSchema(schema, schema.message) : null;
@@ -149,12 +151,12 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * Encodes the text of a key or value with a schema. The text is first parsed as JSON. If that fails or the result does
- * not match the schema, it is encoded as a plain string, because the file reader strips the quotes from JSON strings.
- * `fieldNames` lists the schema's fields if the text is a table row, and is null otherwise.
+ * Encodes the text of a key or value with a schema. The text is tried as JSON first. If it is not valid JSON, or is a
+ * scalar that the schema rejects, it is encoded as a string, because the file reader has stripped any quotes.
+ * `fieldNames` lists the schema's fields for a table row, and is null otherwise.
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
-  // Reject a value that starts with a zero byte, because it is already encoded in a schema registry's wire format.
+  // Reject binary data. A leading zero byte suggests that it is already in a schema registry's wire format.
   if (text === null || text.startsWith('\0')) throw new ValueProblem([], 'it is binary; give the value as JSON');
   try {
     const value = parseJson(text);
@@ -182,8 +184,8 @@ function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
 }
 
 /**
- * Encodes a table row with a schema. Table cells have no type, so if the schema rejects a cell, the row is retried with
- * that cell converted: from a number or null to a string, or from a string to a JSON value.
+ * Encodes a table row with a schema. Cells are untyped, so a cell that the schema rejects is retried once as another
+ * type: a number or null as a string, and a string as JSON.
  */
 function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
   try {

@@ -13,7 +13,7 @@ function warningFor(retentionMs: string, timestamps: readonly (number | null)[])
   return findSeedRetentionWarning(handlers, 'orders', () => records, 9000);
 }
 
-test('warns only if a record of the seed is older than the retention', async () => {
+test('warns only if a seed record is older than the topic’s retention.ms', async () => {
   expect(await warningFor('1000', [8500, null, 2000])).toContain('the seed of orders has timestamps older than');
   expect(await warningFor('1000', [8500, null, -1])).toBeNull();
   expect(await warningFor('1000', [null])).toBeNull();

@@ -1,12 +1,12 @@
-// Warns about a seed whose timestamps are already past the topic's retention. The brokers delete such records within
-// minutes, and a seed is never written a second time.
+// Warns if a topic's seed records are already older than its retention. The brokers would delete them within minutes,
+// and the topic would not be seeded again.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { exceededRetentionMs } from '../../contract/retention-configs.ts';
 import { formatPeriod } from '../../rehearsal/timeline/format.ts';
 import type { SeedRecords } from './seed-records.ts';
 
-/** Returns null if the topic keeps the oldest record. */
+/** Returns a warning if the oldest seed record is past the topic's retention, and null otherwise. */
 export async function findSeedRetentionWarning(
   handlers: Pick<EndpointHandlers, 'topic.configs'>,
   topic: string,

@@ -22,7 +22,10 @@ export type SeedTarget = {
    * before the cluster restarted.
    */
   endOffsets(): Promise<number[]>;
-  /** Returns the records between two lists of offsets, or null if some offsets no longer have a record. */
+  /**
+   * Returns each partition's records from its offset in `from` up to its offset in `until`. Returns null if any of them
+   * is no longer in the log.
+   */
   readBetween(from: readonly number[], until: readonly number[]): Promise<readonly StoredRecord[] | null>;
   /**
    * Writes a batch of records. Returns the index and error of the first record that was not acknowledged, or null if
@@ -62,8 +65,8 @@ export async function openSeedTarget(connection: SeedConnection, topic: string):
 }
 
 /**
- * Returns the high watermarks, retrying while a leader rejects ListOffsets. A new leader does so until its high
- * watermark has caught up (KIP-207), so the result includes the records that were written before a crash.
+ * Returns the high watermarks, retrying while a leader rejects ListOffsets. A new leader rejects it until its high
+ * watermark has caught up (KIP-207). The result therefore covers all records written before a crash.
  */
 async function currentEndOffsets({ client, clock }: SeedConnection, topic: string, topicId: string): Promise<number[]> {
   const offsets: number[] = [];

@@ -6,14 +6,19 @@ import type { SeedRecord } from './seed-records.ts';
 import type { StoredRecord } from './seed-target.ts';
 import { writeSeed } from './write-seed.ts';
 
-/** Every third record has no key, and some records are identical, so resuming has to count identical records. */
+/**
+ * The seed deliberately has duplicate records, to test that resuming counts each copy. Every third record has no key.
+ */
 const seed = Array.from({ length: 40 }, (_, index): SeedRecord => {
   const key = index % 3 === 0 ? null : encodeUtf8(String(index % 5));
   return { key, value: encodeUtf8(String(index % 4)), partition: null, headers: [], timestamp: null, origin: '' };
 });
 const foreign = { key: null, value: 'foreign' };
 
-/** A topic with three partitions, and saved progress. `step` is called wherever the process could be killed. */
+/**
+ * Creates an in-memory topic with three partitions, and a progress store. `step` is called at each point where the
+ * process could crash.
+ */
 function createWorld(step: () => void) {
   const logs: StoredRecord[][] = [[], [], []];
   let progress: SeedProgress | null = null;
@@ -76,7 +81,7 @@ test('each seed record is written exactly once, for any sequence of crashes, bat
   expect(crashes).toBeGreaterThan(500);
 });
 
-test('interrupted seeding is not resumed if the already written seed records or the schema have changed', async () => {
+test('interrupted seeding is not resumed if the seed’s earlier records or its schema have changed', async () => {
   let steps = 0;
   const { logs, write } = createWorld(() => {
     if (++steps === 10) throw new Error('killed');

@@ -1,9 +1,9 @@
-// Writes a seed exactly once, even if the process is killed in the middle.
+// Writes a topic's seed records exactly once, even if the process is killed in the middle.
 //
-// Before each batch is sent, the number of records before it and the topic's end offsets are saved. After a crash, only
-// that one batch is in doubt: any subset of its partitions may have received it. The next run reads the records after
-// the saved offsets and sends only the records that it does not find there. Comparing contents rather than counting
-// offsets keeps this correct when other clients write to the topic too.
+// Before each batch is sent, a checkpoint saves the number of records written so far and the topic's end offsets. After
+// a crash, only that one batch is in doubt: any subset of its partitions may have received it. The next run reads the
+// topic from the saved offsets, and resends only the records that are missing. It compares contents instead of counting
+// offsets, so it stays correct if other clients write to the topic too.
 
 import { encodeBase64 } from '../../core/bytes.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
@@ -55,8 +55,8 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // Save a new checkpoint, except when resending the batch that a crash interrupted. That batch keeps its old
-      // checkpoint, so that after a second crash the records of both attempts are found.
+      // Save a new checkpoint, unless this batch is being resent after a crash. The old checkpoint must then stay, so
+      // that a second crash can be recovered from by reading the records of both attempts.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });
@@ -91,7 +91,7 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   return { kind: 'complete', total, wasResumed: resumed !== null };
 }
 
-/** A multiset of the records that were found in the topic after the last checkpoint's offsets. */
+/** The records that were written to the topic after the last checkpoint. Duplicates are counted. */
 class PresentRecords {
   readonly #counts = new Map<string, number>();
 

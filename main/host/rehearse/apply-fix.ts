@@ -5,8 +5,8 @@ import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../
 import type { Finding, FixAction } from '../../contract/findings.ts';
 
 /**
- * Whether a finding's fix can be applied to a clone. That is the case if it only changes replica placement or topic
- * settings. A fix that aborts a transaction is not applicable.
+ * Whether a finding's fix can be applied to a clone. The fix must have actions, and they may only move replicas or
+ * change topic settings.
  */
 export function isFixApplicable({ fix }: Finding): boolean {
   return fix.actions.length > 0 && fix.actions.every(({ kind }) => kind !== 'abort-transaction');

@@ -38,7 +38,7 @@ function reportOf(shape: ClusterShape, ...findings: Finding[]): CheckReport {
 }
 
 describe('planRehearsal', () => {
-  it('stops the brokers that the finding names, and prefers the finding’s topics for the test clients', () => {
+  it('stops the brokers that the finding names, and sends test traffic to the finding’s topics first', () => {
     const plan = planRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
@@ -47,14 +47,14 @@ describe('planRehearsal', () => {
     expect(groups).toMatchObject([{ name: 'billing', topic: 'orders' }]);
   });
 
-  it('applies the fixes of the related findings to the clone of a user-chosen outage', () => {
+  it('for an outage that the user chose, applies the fixes of the findings about the affected topics', () => {
     const plan = planRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
     expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
   });
 
-  it('rejects subjects that cannot be rehearsed', () => {
+  it('throws for an unknown finding or rack, a finding without an outage, or a fix that does not exist', () => {
     const report = reportOf(weakShape, { ...singleReplica, id: 'disk', outage: null });
     expect(() => planRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
     expect(() => planRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
@@ -62,7 +62,7 @@ describe('planRehearsal', () => {
     expect(() => planRehearsal(report, withoutBroker2, true)).toThrow('no suggested fix');
   });
 
-  it('reproduces brokers that are down, replicas that lag and leaders that are not preferred', () => {
+  it('reproduces the source’s stopped brokers, lagging replicas and current leaders in the clone', () => {
     const shape = clusterShape({
       brokers: [brokerShape(1, 'a'), brokerShape(2, 'b'), brokerShape(3, 'c'), brokerShape(4, 'c', { isFenced: true })],
       topics: [topicShape('orders', [{ replicas: [1, 4, 3, 2], inSyncReplicas: [2, 3] }])],
@@ -72,7 +72,7 @@ describe('planRehearsal', () => {
     expect(plan).toMatchObject({ downIds: [4, 6], stoppedIds: [3] });
   });
 
-  it('gives a cluster with an unknown quorum a controller that stays up', () => {
+  it('adds a controller that stays up if the source’s quorum is unknown', () => {
     const plan = planRehearsal(reportOf({ ...weakShape, quorum: null }), { without: ['broker:1', 'broker:2'] }, false);
     expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
   });
@@ -109,7 +109,7 @@ describe('compareOutcomes', () => {
     ]);
   });
 
-  it('claims that the outcomes carry over only if the settings that decide them could be read', () => {
+  it('warns that the result may not apply to the source if its topic settings could not be read', () => {
     const unread = {
       ...topicShape('orders'),
       explicitSettings: null,

@@ -29,10 +29,7 @@ export type RehearsalPlan = {
   readonly groups: readonly OutageGroup[];
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
-  /**
-   * The topics that the rehearsed finding or outage affects. They are preferred when topics are chosen for the
-   * rehearsal's producers.
-   */
+  /** The topics that the outage affects. The rehearsal's producers write to these topics first. */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
@@ -45,8 +42,8 @@ const groupsMax = 64;
 const nodesMax = 24;
 
 /**
- * Plans the rehearsal of a finding or an outage (`subject`). Throws ClusterError if the finding, broker or rack does
- * not exist or cannot be rehearsed, or if `appliesFix` is true and there is no applicable fix.
+ * Plans the rehearsal of a finding or an outage. Throws ClusterError if it cannot be rehearsed, for example because the
+ * finding, broker or rack does not exist, or because `appliesFix` is set and there is no fix.
  */
 export function planRehearsal(report: CheckReport, subject: RehearsalSubject, appliesFix: boolean): RehearsalPlan {
   if (report.shape.isQuorumUnreachable === true) {
@@ -128,8 +125,8 @@ function findRelatedFindings({ findings }: CheckReport, topics: readonly string[
 }
 
 /**
- * Plans a clone within the size limits. It includes all topics if they fit, because the rehearsal can then also reveal
- * failures that were not predicted. Otherwise it includes only the affected topics.
+ * Plans a clone within the size limits. If all topics fit, it includes them all, so that the rehearsal can also reveal
+ * unpredicted failures. Otherwise it is limited to the affected topics, if there are any.
  */
 function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
   const replicas = shape.topics
@@ -162,9 +159,8 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
 }
 
 /**
- * Chooses up to `groupsMax` groups to test, round-robin across the predicted outcomes, so that each outcome is
- * represented. Share groups are left out, because they also depend on `__share_group_state`, which no client can write
- * to directly.
+ * Chooses up to `groupsMax` groups to test, so that every predicted outcome is represented. Share groups are left out,
+ * because they depend on `__share_group_state`, which clients cannot write to directly.
  */
 function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];

@@ -1,4 +1,5 @@
-// Builds the drill of a rehearsal: producers and groups on the affected topics, and the steps of the outage. Pure.
+// Builds the drill (a scripted scenario) that runs an outage rehearsal. It has producers and consumer groups on the
+// affected topics, and steps that stop the brokers. Pure.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { present } from '../../core/assert.ts';
@@ -34,8 +35,8 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // Use at most `topicsMax - 1` affected topics. The last slot is left for a topic of the first group, because the
-  // outage may affect that group's coordinator and none of its topics.
+  // Leave one of the `topicsMax` slots for a topic that a group reads. The outage may stop a group through its
+  // coordinator without affecting any of its topics.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);
@@ -117,8 +118,8 @@ function planProducer(name: string, topic: string): ProducerPlan {
     // the outcome of every record.
     settings: { ...settings, requestTimeoutMs: 3000, deliveryTimeoutMs: 600_000 },
     rate: recordsPerSecond,
-    // Use so many keys that they practically never repeat. Otherwise compaction could remove a record, which would be
-    // counted as lost.
+    // Use so many keys that they practically never repeat. Otherwise compaction could remove a record, and the drill
+    // would count it as lost.
     keys: 2 ** 31,
     valueBytes: 0,
     atStart: true,

@@ -1,7 +1,8 @@
 // Implements the outage rehearsal endpoints for one local or external cluster. The outage is run on a temporary clone,
 // and the cluster itself is only read.
 //
-// Every command loads this file, so the code that plans, runs and reports a rehearsal is loaded on demand.
+// Every CLI command loads this file. To keep startup fast, the code that plans, runs and reports a rehearsal is
+// imported on demand.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';
@@ -13,10 +14,9 @@ import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { CloneStarter } from './run-rehearsal.ts';
 
-/** The dependencies of a rehearsal: a function that starts the clone, and the location of the built-in drill files. */
 export type RehearsalServices = {
   readonly startClone: CloneStarter;
-  /** The directory of the built-in drills, which also holds the script that replays a run in a report. */
+  /** The directory of the built-in drills. It also holds the replay script that HTML reports embed. */
   readonly catalogDirectory: string;
 };
 
@@ -27,8 +27,8 @@ export type RehearsalHostOptions = RehearsalServices & {
 };
 
 /**
- * Each progress update contains the full state, so it includes only this many of the latest samples and timeline
- * events. The record of the finished run has all of them.
+ * Progress updates are sent in full, not as deltas, so they are limited to the latest samples and timeline events. The
+ * finished run's record has all of them.
  */
 const liveSamplesMax = 20;
 const liveMarksMax = 100;

@@ -1,8 +1,9 @@
-// Adjusts a cluster shape so that a clone built from it can be put into the source cluster's current state. Pure.
+// Adjusts a ClusterShape so that its clone can be put into the source cluster's current state. Pure.
 //
-// In a new clone, all brokers are up, all replicas are in sync and the preferred replicas are the leaders. The outcome
-// of an outage depends on all three, so a rehearsal first stops the nodes that are down in the source. A replica that
-// is out of sync although its broker is up is assigned to an additional placeholder broker, which is stopped as well.
+// In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The source may differ
+// in each respect, which changes the outcome of an outage. A rehearsal therefore first stops the nodes that are down in
+// the source. To reproduce an out-of-sync replica on a live broker, it puts that replica on an extra broker and stops
+// that one too.
 
 import type { CloneNote } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';
@@ -25,8 +26,8 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   const placeReplicas = (topic: string, partition: ShapePartition): ShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
-    // List the source's current leader first, so that it becomes the leader in the clone. This matters if the outage
-    // takes down the quorum, because no other leader can then be elected.
+    // List the source's current leader first, so that it also leads in the clone. If the outage takes down the quorum,
+    // no other leader can be elected, so it matters which broker leads.
     const ordered = partition.replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader));
     const replicas = ordered.map((id) => {
       if (fenced.includes(id) || (leader >= 0 && inSyncReplicas.includes(id))) return id;

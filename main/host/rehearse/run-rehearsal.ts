@@ -1,5 +1,5 @@
-// Runs a rehearsal: starts a temporary clone, runs the outage on it as a drill, and removes the clone. It receives only
-// a plan, and therefore has no connection to the source.
+// Runs a rehearsal: starts a temporary clone, runs the outage on it as a drill, and removes the clone. This code never
+// connects to the source cluster.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -24,7 +24,6 @@ export type CloneStarter = (launch: ReturnType<typeof cloneLaunchOptions>) => Pr
 export type RehearsalOptions = {
   readonly runtime: Runtime;
   readonly startClone: CloneStarter;
-  /** Aborting this signal cancels the rehearsal. */
   readonly signal: AbortSignal;
   /** Receives a progress message for each preparation phase, such as starting the clone or creating its topics. */
   readonly onActivity: (text: string) => void;
@@ -32,8 +31,8 @@ export type RehearsalOptions = {
 };
 
 /**
- * The laptop profile fences a broker after one second. On a busy machine, that would fence brokers that the outage does
- * not include, so a rehearsal uses longer timeouts.
+ * A rehearsal uses longer timeouts than the laptop profile, which fences a broker after one second. On a busy machine,
+ * that would fence brokers that are meant to stay up.
  */
 const timeouts = {
   'broker.session.timeout.ms': '4000',
@@ -44,8 +43,8 @@ const timeouts = {
 };
 
 /**
- * Resolves with the run once the clone has been removed. Throws ClusterError if the clone cannot be built or the
- * rehearsal is cancelled. A failure during the drill is reported in the verdict.
+ * Runs the rehearsal, removes the clone, and resolves with the run's record. Throws ClusterError if the clone cannot be
+ * built or the rehearsal is cancelled. A failure during the drill is reported in the verdict.
  */
 export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOptions): Promise<DrillRunRecord> {
   const { runtime, signal, onActivity } = options;

@@ -21,8 +21,8 @@ const groupChecks = ['retention-overtakes-group', 'stalled-group', 'offsets-expi
 const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-retention'] as const;
 
 /**
- * For each kind of cluster data: its display name, the checks that need it, and the highest severity of a finding that
- * could be missed if the data cannot be read.
+ * Describes the consequence of failing to read each kind of cluster data. `what` is the data's display name, `checks`
+ * lists the checks that need it, and `level` is the severity of the worst finding that could be missed.
  */
 const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'what' | 'level' | 'checks'>>> = {
   topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
@@ -74,7 +74,7 @@ const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'wh
   progress: { what: 'Changes over time', level: 'warning', checks: ['disk-filling', 'stalled-group', 'producer-ids'] },
 };
 
-/** The ids that `NotChecked` can have. */
+/** The ids under which a report can list data that could not be checked. */
 export const notCheckedIds: readonly string[] = Object.keys(dependents);
 
 export function buildCheckReport(evidence: Evidence): CheckReport {
@@ -99,7 +99,9 @@ export function buildCheckReport(evidence: Evidence): CheckReport {
   return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };
 }
 
-/** Lists the data that the checks need but that the cluster did not report, although all requests succeeded. */
+/**
+ * Lists the data that the checks need but that is missing from the cluster's successful responses, such as disk sizes.
+ */
 function unreportedFacts({ brokers, quorum, topics }: ClusterShape): readonly ShapeGap<ShapePart | EvidencePart>[] {
   const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
   const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));

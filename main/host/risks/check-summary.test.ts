@@ -31,7 +31,7 @@ test('the verdict for a predicted outage is "passed" only if nothing becomes una
   expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
 });
 
-test('no other broker is safe to restart while a broker that is listed as live does not respond', () => {
+test('while a live broker does not respond, the restart verdict for every other broker is unknown', () => {
   const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isUnreachable: true }), brokerShape(3, 'c')];
   const shape = clusterShape({ brokers });
   const outage = summarizeOutage(shape, broker(1));
@@ -42,7 +42,7 @@ test('no other broker is safe to restart while a broker that is listed as live d
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
 
-test('a replication fix waits for a broker that is down instead of lowering the minimum', () => {
+test('while a broker is down, the fix for a single-replica topic says to start it first and suggests no changes', () => {
   const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isFenced: true }), brokerShape(3, 'c')];
   for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
     const { findings } = reportOf(clusterShape({ brokers, topics: [topicShape('audit', [partition])] }));
@@ -52,7 +52,7 @@ test('a replication fix waits for a broker that is down instead of lowering the 
   }
 });
 
-test('the lists of an outage name internal topics last', () => {
+test('an outage report lists the partitions of internal topics last', () => {
   const topics = [topicShape('__consumer_offsets', [[2]]), topicShape('audit', [[2]])];
   const [offline] = outageLists(summarizeOutage(clusterShape({ topics }), broker(2)));
   expect(offline).toEqual(['Offline', ['audit-0', '__consumer_offsets-0']]);

@@ -1,6 +1,6 @@
-// The output of `highwater check` and its MCP tool: either the findings plus a table of the effect of stopping each
-// broker and rack, or the prediction for one outage. These objects are printed as JSON unchanged, so their fields are a
-// public interface.
+// The output of `highwater check` and its MCP tool. A full check has the findings and the effect of stopping each
+// broker and rack. With `--without`, the output is the prediction for one outage. These objects are printed as JSON, so
+// their fields are a public interface.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
@@ -38,8 +38,8 @@ export function summarizeCheck({ shape, findings, notChecked, passed }: CheckRep
 }
 
 /**
- * Predicts the effect of losing the given brokers or racks. Throws ClusterError if one does not exist, because its
- * outage would wrongly look harmless.
+ * Predicts the effect of losing the given brokers or racks. Throws ClusterError if one does not exist, so that a typo
+ * is not reported as a harmless outage.
  */
 export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTarget[]): OutageSummary {
   const cluster = toOutageCluster(shape);
@@ -72,8 +72,8 @@ export function judgeCheck(
 }
 
 /**
- * Computes the `--fail-on` verdict for a predicted outage. Any loss of availability counts as critical, so the verdict
- * does not depend on the level.
+ * Computes the `--fail-on` verdict for a predicted outage. Any loss of availability fails, whichever severity the user
+ * chose.
  */
 export function judgeOutage(prediction: OutagePrediction): GuardVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;

@@ -83,8 +83,8 @@ export function checkDisks(evidence: Evidence): Finding[] {
 }
 
 /**
- * Whether neither retention nor compaction limits the topic's size. Repartition topics and internal topics are exempt,
- * because Kafka Streams and the share coordinator delete records themselves.
+ * Whether the topic grows without limit, because neither retention nor compaction applies. Returns false for
+ * repartition and internal topics, whose records are deleted by Kafka Streams or by a coordinator.
  */
 function isUnbounded(topic: ShapeTopic): boolean {
   const retention = retentionOf(topic);
@@ -108,10 +108,11 @@ function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {
 }
 
 /**
- * Estimates how much a log directory grows within `forecastMs`. Retention deletes whole segments only occasionally, so
- * a short observation sees writes but no deletions. Each replica's growth is therefore capped at the size that its
- * retention settings allow. Compacted topics are left out, because their size depends on their keys. Out-of-sync
- * replicas are left out too, because they grow faster while catching up.
+ * Estimates how much a log directory grows within `forecastMs`.
+ *
+ * A short observation sees writes but rarely a deletion, so each replica's growth is capped at the size that its
+ * retention allows. Compacted topics are left out, because their size depends on their keys. Out-of-sync replicas are
+ * left out too, because they grow faster while catching up.
  */
 function forecastGrowth(
   evidence: Evidence,

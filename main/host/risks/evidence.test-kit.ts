@@ -1,16 +1,19 @@
-// Runs the checks on a shape from the test builders.
+// Test helpers that run the health checks on a hand-built ClusterShape.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { CheckReport, Finding } from '../../contract/findings.ts';
 import { buildCheckReport } from './check-report.ts';
 import type { Evidence } from './evidence.ts';
 
-/** Returns `shape` as an earlier sample, dated `agoMs` before the time at which it was read. */
+/** Returns `shape` as the first of two samples, with its read time moved back by `agoMs`. */
 export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }
 
-/** Runs the checks on a shape. By default, the two samples are identical and no record is old. */
+/**
+ * Runs the health checks on a ClusterShape. By default, the cluster is unchanged between the two samples and has no old
+ * records.
+ */
 export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {}): CheckReport {
   return buildCheckReport({
     shape,

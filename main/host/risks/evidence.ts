@@ -13,8 +13,8 @@ import { partitionName } from '../../core/ids.ts';
  */
 export const retentionShareMax = 0.8;
 /**
- * A group counts as stalled only if a record has been unread for this long. It matches the default commit interval of
- * Kafka Connect.
+ * A group with members counts as stalled only if a record has been unread for this long. The value is Kafka Connect's
+ * default commit interval.
  */
 export const waitingMsMax = 60_000;
 export const producersPerPartitionMax = 1000;
@@ -29,23 +29,30 @@ export type EvidencePart =
   | 'disk-sizes'
   | 'controller-racks';
 
-/** Maps are keyed by `topic-partition` unless stated otherwise. A missing entry means that the value is unknown. */
+/**
+ * The data that the health checks evaluate. Maps are keyed by `topic-partition` unless stated otherwise. A missing
+ * entry means that the value is unknown.
+ */
 export type Evidence = ClusterSnapshot & {
   /** An earlier sample, or null if only one was taken. */
   readonly earlier: ClusterSnapshot | null;
   readonly maxTimestamps: ReadonlyMap<string, number>;
-  /** For each partition, the offset below which all records are older than `retentionShareMax` times `retention.ms`. */
+  /**
+   * For each partition, the offset below which records are close to expiry: their age exceeds the fraction
+   * `retentionShareMax` of `retention.ms`.
+   */
   readonly expiringBelow: ReadonlyMap<string, number>;
   /** For each partition, the offset below which all records are older than `waitingMsMax`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
-   * The offset of the first record that a consumer would receive, keyed by {@link positionKey}. It is Infinity if only
-   * transaction markers and aborted records follow. Only some positions with a small lag are looked up.
+   * The offset of the next record that a group would receive, keyed by {@link positionKey}. It is Infinity if only
+   * transaction markers and aborted records remain. It is looked up only for a limited number of groups with a small
+   * lag.
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**
-   * The number of producer ids of a partition in the first and the latest sample. `now` is null if they were counted
-   * only once.
+   * Each partition's number of producer ids in the first sample and in the second (`now`). `now` is null if the
+   * partition was counted only once.
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
@@ -72,8 +79,8 @@ export type Position = {
 export const positionKey = ({ name, next }: Pick<Position, 'name' | 'next'>): string => `${name}@${next}`;
 
 /**
- * Lists the positions whose log bounds are known. It omits the offsets that a group with members still has for topics
- * that it no longer subscribes to, because no consumer will continue from them.
+ * Lists every group's committed offsets, for partitions whose log start and end are known. Offsets for topics that an
+ * active group no longer subscribes to are omitted, because no consumer will resume from them.
  */
 export function listPositions(shape: ClusterShape): Position[] {
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
@@ -93,8 +100,8 @@ export function listPositions(shape: ClusterShape): Position[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. If the next record at the group's position was not fetched, a
- * lag of exactly one offset does not count, because it may be just a transaction marker.
+ * Whether the group has an unread record below `offset`. If the group's next record was not fetched, a single unread
+ * offset is ignored, because it may be a transaction marker.
  */
 export function hasUnreadBelow({ nextRecords }: Evidence, position: Position, offset: number | undefined): boolean {
   if (offset === undefined) return false;

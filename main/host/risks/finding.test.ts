@@ -13,7 +13,10 @@ const { commands } = fixWith('', [
 const completed = (partition: number): string => `echo 'Reassignment of partition audit-${partition} is completed.'`;
 const bothCompleted = `${completed(0)}; ${completed(1)}`;
 
-/** Runs the fix in a shell, with scripts in place of Kafka's tools, in a directory that has a reassignment.json. */
+/**
+ * Runs the fix's commands in a shell, with stubs for Kafka's tools. The working directory has a reassignment.json that
+ * must not be overwritten.
+ */
 function runFix(execute: string, verify: string) {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-fix-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -28,7 +31,7 @@ function runFix(execute: string, verify: string) {
 }
 
 describe.skipIf(process.platform === 'win32')('the commands of a fix with a reassignment', () => {
-  test('pass the plan to the tool without overwriting a file in the current directory', () => {
+  test('the commands pass the plan to kafka-reassign-partitions without overwriting reassignment.json', () => {
     expect(runFix('cat "$4"', bothCompleted)).toEqual({
       status: 0,
       stdout: `${JSON.stringify({ version: 1, partitions: moves })}\nconfigs changed\n`,
@@ -40,7 +43,7 @@ describe.skipIf(process.platform === 'win32')('the commands of a fix with a reas
     ['is rejected', 'exit 1', bothCompleted],
     ['cannot be verified', 'exit 0', 'exit 1'],
     ['completes for only some partitions', 'exit 0', completed(0)],
-  ])('fail without changing configs if the reassignment %s', (_, execute, verify) => {
+  ])('the commands fail without changing configs if the reassignment %s', (_, execute, verify) => {
     expect(runFix(execute, verify)).toMatchObject({ status: 1, stdout: '' });
   });
 });

@@ -20,8 +20,8 @@ type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
 };
 
 /**
- * Builds a list with one finding, or an empty list if `details` is empty because nothing is affected. `id` must start
- * with the id of the check.
+ * Returns a list with one finding, or an empty list if `draft.details` is empty. The part of `id` before any colon
+ * identifies the check.
  */
 export function finding(id: CheckId | `${CheckId}:${string}`, draft: Draft): Finding[] {
   const { level, title, consequence, details, affected, outage = null, fix } = draft;
@@ -55,7 +55,10 @@ export function counted(count: number, one: string, many: string): string {
 
 export const topicsOf = (located: readonly Located[]): ShapeTopic[] => distinct(located.map(({ topic }) => topic));
 
-/** Returns the partitions, their topics, and the groups that read them or store their offsets in them. */
+/**
+ * Returns what a problem with these partitions affects: the partitions, their topics, and the groups that depend on
+ * them.
+ */
 export function affectedBy(shape: ClusterShape, located: readonly Located[]): Omit<Affected, 'brokers'> {
   const topics = topicsOf(located).map(({ name }) => name);
   const partitions = located.map(({ topic, partition }) => partitionName(topic.name, partition.partition));
@@ -69,7 +72,10 @@ export function affectedBy(shape: ClusterShape, located: readonly Located[]): Om
   return { topics, partitions, groups: groups.map(({ groupId }) => groupId) };
 }
 
-/** Returns one line for each topic and description, such as `orders, partitions 0–2: 1 replica`. */
+/**
+ * Describes partitions in lines such as `orders, partitions 0–2: 1 replica`. A topic's partitions share a line if their
+ * description is the same.
+ */
 export function partitionLines<Item extends Located>(
   located: readonly Item[],
   describe: (item: Item) => string,
@@ -102,9 +108,9 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
 });
 
 /**
- * Builds a fix from its actions, and generates the equivalent commands for Kafka's command-line tools. A fix with a
- * reassignment is one chain that stops at the first failure, because raising `min.insync.replicas` after a failed
- * reassignment can stop writes.
+ * Builds a fix from its actions, with the equivalent commands for Kafka's command-line tools. If there is a
+ * reassignment, the commands are joined with `&&`, because raising `min.insync.replicas` after a failed reassignment
+ * can stop writes.
  */
 export function fixWith(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
   const commands = actions.flatMap(commandsOf);
@@ -124,7 +130,8 @@ function commandsOf(action: ConfigOrMoveAction): string[] {
     `echo ${quote(JSON.stringify({ version: 1, partitions: action.moves }))} > "$reassignment"`,
     `${reassign} --execute`,
     `while ${verify} | grep -q 'still in progress'; do sleep 10; done`,
-    // The loop also ends if the tool fails or the reassignment is cancelled.
+    // Confirm that every partition has moved, because the preceding loop also ends if the tool fails or the
+    // reassignment is cancelled.
     `[ "$(${verify} | grep -c 'is complete')" -eq ${action.moves.length} ]`,
   ];
 }

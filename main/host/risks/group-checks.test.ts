@@ -8,7 +8,10 @@ const empty = { memberCount: 0, state: 'Empty', subscribedTopics: [], assignment
 
 type Options = { group?: Partial<ShapeGroup>; log?: Partial<ShapePartition>; settings?: ConfigValues };
 
-/** Builds a cluster with a group that has these offsets in `orders`, whose partitions end at offset 100. */
+/**
+ * Builds a cluster in which one group has committed the given offsets, one per partition of `orders`. Each partition
+ * ends at offset 100.
+ */
 function committedAt(committed: readonly number[], { group, log, settings }: Options = {}) {
   const partitions = committed.map(() => ({ replicas: [1, 2, 3], ...log }));
   const orders = topicShape('orders', partitions, settings);
@@ -35,7 +38,7 @@ describe('the retention check', () => {
     expect(findingIds(committedAt([30]), evidence)).toEqual([]);
   });
 
-  test('warns about retention.bytes if a group’s unread records nearly fill it, or the log start is approaching the group’s offset', () => {
+  test('warns when retention.bytes is about to delete a group’s unread records', () => {
     const settings = { 'retention.bytes': '10000' };
     expect(findingIds(committedAt([15], { settings }))).toEqual(['retention-overtakes-group:size']);
     expect(findingIds(committedAt([25], { settings }))).toEqual([]);
@@ -77,14 +80,14 @@ describe('the stalled group check', () => {
     expect(findingIds(committedAt([41, 90]), evidence)).toEqual([]);
   });
 
-  test('reports only a possible stall after a short observation, and only if the unread records are old', () => {
+  test('a short observation reports at most a possible stall, and only if the unread records are old', () => {
     const shape = committedAt([40]);
     expect(findingIds(shape)).toEqual([]);
     expect(findingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);
     expect(findingIds(shape, earlierSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
   });
 
-  test('reports a partition that is unassigned in both samples', () => {
+  test('reports a partition that has no consumer assigned in two consecutive samples', () => {
     const assignment = [{ topic: 'orders', partitions: [0] }];
     const shape = committedAt([100, 100], { group: { assignment } });
     expect(findingOf(shape, 'stalled-group:unassigned').affected.partitions).toEqual(['orders-1']);
@@ -99,11 +102,11 @@ describe('the offset expiry check', () => {
     [{ ...empty, type: 'consumer' as const }, 'no members, counted from the last commit'],
     [{ ...empty, protocolType: '' }, 'no members, counted from the last commit'],
     [{ subscribedTopics: ['other'] }, 'no longer subscribed, counted from the last commit'],
-  ])('gives the expected findings for the group %j', (group, text) => {
+  ])('reports why the offsets may expire for a group with %j', (group, text) => {
     expect(findingOf(committedAt([100], { group }), 'offsets-expire').details).toEqual([`billing on orders: ${text}`]);
   });
 
-  test('warns that a KIP-848 group, unlike a classic group, may lose an idle partition’s offset at its next deployment', () => {
+  test('warns that a KIP-848 group may lose the offset of an idle partition when its members restart', () => {
     const idleFor = (days: number) => ({
       maxTimestamps: new Map([['orders-0', clusterShape().readWallMs - days * dayMs]]),
     });

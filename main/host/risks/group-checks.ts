@@ -37,7 +37,7 @@ const offsetsRetentionMinutesDefault = 7 * 24 * 60;
 const longRetentionMinutes = 365 * 24 * 60;
 
 type GroupPartition = Located & { readonly group: ShapeGroup };
-/** A position, with the same group's position in the earlier sample. */
+/** A group's position in a partition. `before` is its position in the earlier sample. */
 type Tracked = Position & { readonly before: Position | undefined };
 
 export function checkGroups(evidence: Evidence): Finding[] {
@@ -59,7 +59,7 @@ export function checkGroups(evidence: Evidence): Finding[] {
 const hasMoved = ({ before, committed }: Tracked): boolean => before !== undefined && before.committed !== committed;
 const groupCount = (items: readonly GroupPartition[]): number => distinct(items.map(({ group }) => group)).length;
 
-/** Returns the affected groups and partitions, with one line of details for each group and topic. */
+/** Returns a finding's `affected` and `details` fields. The details have one line for each group and topic. */
 function groupFields<Item extends GroupPartition>(items: readonly Item[], describe: (own: readonly Item[]) => string) {
   const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
     [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((own) => {
@@ -152,8 +152,8 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
   if (unreadBytes >= limit * retentionShareMax) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
-  // Report the partition if the distance between the log start offset and the group's position shrank between the
-  // samples, and shrinking by the same amount again would bring it to zero.
+  // `margin` is how far the group is ahead of the log start offset. Warn if it would reach zero by shrinking again as
+  // much as it did between the two samples.
   const margin = next - logStartOffset;
   const gain = before.next - before.logStartOffset - margin;
   return gain > 0 && gain >= margin;
@@ -194,7 +194,7 @@ function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: 
       (each.group.memberCount ?? 0) > 0 &&
       (isLongEnough || hasUnreadBelow(evidence, each, evidence.waitingBelow.get(each.name))),
   );
-  // A stall is certain only if the observation was long enough, or if the group committed other partitions meanwhile.
+  // A stall is certain if the observation was long enough, or if the group committed other partitions during it.
   // Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: Position): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];

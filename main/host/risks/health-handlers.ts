@@ -19,10 +19,10 @@ export class HealthHandlers {
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
-  /** The result of the latest check. A saved HTML report uses it, so that the report matches the findings on screen. */
+  /** The result of the latest check. The HTML export reuses it, so that it matches the findings on screen. */
   #latestReport: CheckReport | null = null;
 
-  /** Each request gets its own client from `connect`, so that its large responses do not delay other screens. */
+  /** `connect` creates a new client for each health request, so that the large responses do not delay other screens. */
   constructor(clock: Clock, connect: () => ClusterClient) {
     this.#clock = clock;
     this.#connect = connect;

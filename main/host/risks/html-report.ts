@@ -1,5 +1,5 @@
-// Renders a check, or one predicted outage, as a self-contained HTML file without scripts. Nothing is left out: long
-// lists are collapsed.
+// Renders a health check, or one predicted outage, as a self-contained HTML file without scripts. Long lists are
+// collapsed, not truncated.
 
 import { checkNames, type Finding, type NotChecked } from '../../contract/findings.ts';
 import { escapeMarkup as text } from '../../rehearsal/escape-markup.ts';

@@ -26,8 +26,8 @@ const offsetsPartitionBytesMax = 1e9;
 /** By default, Kafka 4 rejects records whose timestamp is further in the future than this. */
 const aheadMsMax = 3_600_000;
 /**
- * A timestamp below this value was probably given in seconds. As milliseconds, the value is in 1973, and as seconds it
- * is beyond the year 5000.
+ * A timestamp below this limit was probably given in seconds. The limit is the year 1973 in milliseconds, but beyond
+ * the year 5000 in seconds.
  */
 const secondsTimestampMax = 1e11;
 
@@ -102,8 +102,8 @@ const connectTopic =
 
 /**
  * Finds Kafka Connect's config, offset and status topics by name, because brokers do not know which topics a worker
- * uses. A single matching name could belong to an application, so a topic counts only if it has Connect's default name
- * or another matching topic has the same prefix and suffix.
+ * uses. A lone match could be an application's topic. A topic therefore counts only if it has Connect's default name,
+ * or shares its prefix and suffix with another match.
  */
 function connectTopics({ topics }: ClusterShape): readonly string[] {
   const matches = topics.map(({ name }) => connectTopic.exec(name)).filter((match) => match !== null);
@@ -179,7 +179,7 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
       : [];
   });
   const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
-  // Exclude a largest timestamp of 0, for which Kafka's retention uses the segment file's modification time instead.
+  // Ignore a largest timestamp of 0, because Kafka's retention then uses the segment file's modification time.
   const ancient = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,

@@ -64,7 +64,7 @@ async function startCluster(properties: Record<string, string> = {}) {
     async commit(groupId: string, name: string, committedOffset: number) {
       const topics = [{ name, partitions: [{ partitionIndex: 0, committedOffset }] }];
       const body = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
-      // The first attempts fail, until `__consumer_offsets` has been created and loaded.
+      // Retry the commit until `__consumer_offsets` has been created and loaded.
       for (let errorCode: number | undefined = -1; errorCode !== 0; await cluster.world.runFor(100)) {
         const coordinator = await settle(client.coordinatorOf(groupId).catch(() => null));
         if (coordinator === null) continue;
@@ -77,7 +77,7 @@ async function startCluster(properties: Record<string, string> = {}) {
 
 const ids = ({ findings }: CheckReport) => findings.map(({ id }) => id);
 
-test('a healthy cluster passes, and the check neither creates a topic nor sends a request that could', async () => {
+test('a healthy cluster passes, and the check sends only read-only requests and creates no topic', async () => {
   const { cluster, create, check } = await startCluster({ 'max.request.partition.size.limit': '2' });
   await create('orders', 5, { 'retention.ms': '86400000' });
   const send = vi.spyOn(RpcClient.prototype, 'send');
@@ -101,7 +101,7 @@ test('a healthy cluster passes, and the check neither creates a topic nor sends 
   expect((await check()).shape.topics.map(({ name }) => name)).toEqual(['orders']);
 });
 
-test('reads a fenced broker with its rack and the ELR, and reports a lost quorum although the ISR looks intact', async () => {
+test('reports a fenced broker with its rack and ELR membership, and then the loss of the quorum', async () => {
   const { cluster, create, check } = await startCluster();
   await create('orders', 1, { 'min.insync.replicas': '3' });
   await cluster.stop(3);
@@ -117,7 +117,7 @@ test('reads a fenced broker with its rack and the ELR, and reports a lost quorum
   expect(frozen.notChecked.map(({ id }) => id)).toEqual(expect.arrayContaining(['quorum', 'moves']));
 });
 
-test('a hung broker is reported as not checked after one timeout', async () => {
+test('a hung broker delays the check by only one timeout, and its groups are reported as not checked', async () => {
   const { cluster, create, check } = await startCluster({ 'broker.session.timeout.ms': '600000' });
   await create('orders', 3);
   const hung = (await check()).shape.quorum?.leaderId === 3 ? 2 : 3;
@@ -128,7 +128,7 @@ test('a hung broker is reported as not checked after one timeout', async () => {
   expect(cluster.world.nowMs - startMs).toBeLessThan(15_000);
 });
 
-test('finds the risks in groups and in the contents of logs', async () => {
+test('finds a hanging transaction, stalled groups, expiring records and future timestamps on simulated brokers', async () => {
   const { cluster, create, write, commit, check } = await startCluster({
     'transaction.partition.verification.enable': 'false',
     'transaction.max.timeout.ms': '60000',
@@ -155,7 +155,7 @@ test('finds the risks in groups and in the contents of logs', async () => {
   ]);
 });
 
-test('data that the user is not authorized to read is reported as not checked, and the checks that need it do not pass', async () => {
+test('data that the user may not read is reported as not checked, and the checks that need it do not pass', async () => {
   const { cluster, create, commit, check, access, settle } = await startCluster({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',

@@ -1,5 +1,5 @@
-// Reads all data that the health checks need. It sends only read-only requests, and their number is bounded: requests
-// that cannot be batched are sent for a limited number of partitions.
+// Reads all data that the health checks need, with read-only requests. To bound the load on the cluster, expensive
+// requests cover only a limited number of partitions.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
@@ -80,8 +80,8 @@ export async function readEvidence(client: ClusterClient, options: EvidenceOptio
   else if (isActive) gaps.add('progress', 'only one sample was taken');
   const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
-  // Progress can be assessed only for data that is in both samples. Report whatever the first sample failed to read as
-  // unknown progress, unless the second sample already reports the same failure.
+  // Measuring progress needs both samples. If some data is missing only from the first sample, report that its progress
+  // could not be checked.
   for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
     const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
     if (!isRepeated) gaps.add('progress', reason, subjects);
@@ -111,7 +111,7 @@ function hasUnassignedPartitions({ groups, topics }: ClusterShape): boolean {
   });
 }
 
-/** Lists the partitions that hold records, without those of Kafka's internal topics unless `withInternal` is set. */
+/** Lists the partitions that hold records. Internal topics are included only if `withInternal` is set. */
 function nonEmptyPartitions({ topics }: ClusterShape, withInternal = false) {
   return topics
     .filter(({ isInternal }) => withInternal || !isInternal)
@@ -129,8 +129,8 @@ async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<Read
 }
 
 /**
- * Returns, for the partitions of the given positions, the offset below which all records are older than `ageMsOf`. One
- * lookup by time serves every group of a partition, and needs no permission to read records.
+ * Returns, for each partition, the offset below which all records are older than the age that `ageMsOf` returns. It
+ * uses ListOffsets by timestamp, which serves all groups of a partition at once and needs no Read permission.
  */
 async function readOffsetsByAge(
   { client, shape, gaps }: Reading,
@@ -149,8 +149,8 @@ async function readOffsetsByAge(
 }
 
 /**
- * Fetches the offset of the next unread record for positions with a small lag. A failed fetch is not reported, because
- * `hasUnreadBelow` then falls back to comparing offsets.
+ * Fetches the offset of the next unread record for groups with a small lag. A failed fetch is ignored, because
+ * `hasUnreadBelow` can fall back to comparing offsets.
  */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
@@ -201,8 +201,8 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
 }
 
 /**
- * Chooses the partitions whose producers are counted: for each of the most recently written topics, the partition with
- * the highest high watermark. Partitions with too few records to exceed the producer limit are skipped.
+ * Chooses the partitions in which to count producer ids. It takes the most recently written topics, and from each the
+ * partition with the most records written. Partitions with too few records to reach the producer id limit are skipped.
  */
 function chooseProducerSample({ shape, gaps }: Reading, maxTimestamps: Evidence['maxTimestamps']): TopicPartition[] {
   const candidates = shape.topics

@@ -1,6 +1,6 @@
 // Plans the reassignments and config changes that let a topic survive the loss of any one broker or rack, with every
-// acknowledged record on two replicas. All replication findings share one plan per topic, so that their fixes do not
-// conflict and no fix causes another finding.
+// acknowledged record on two replicas. All replication findings share one plan per topic. Their fixes therefore do not
+// conflict or cause new findings.
 
 import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Fix, ReplicaMove } from '../../contract/findings.ts';
@@ -39,8 +39,8 @@ export class RepairPlanner {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // A plan for the remaining brokers would make a temporary outage permanent, with too few replicas and a lowered
-    // minimum. A reassignment of an offline partition would not finish, because there is no leader to copy from.
+    // Suggest no changes if a stopped broker would spoil the plan. With too few live brokers, the plan would settle for
+    // fewer replicas and a lower `min.insync.replicas`. A reassignment of an offline partition would never finish.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
@@ -88,9 +88,9 @@ export class RepairPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // Set min.insync.replicas to the wanted value only if every partition has more replicas than that. Otherwise any
-    // broker restart would stop writes. Setting it to 1 weakens durability, so do that only for a topic that had a
-    // single replica.
+    // Change `min.insync.replicas` only if every partition would have a spare replica. Otherwise any broker restart
+    // would stop writes. The exception is a single-replica topic that gains too few replicas for that, which gets the
+    // value 1.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};
@@ -105,8 +105,7 @@ export class RepairPlanner {
    */
   #place(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);
-    // Try at most `2 * minimum` replicas. That number is needed with two racks, where each rack must hold `minimum`
-    // replicas, and more never help.
+    // Try at most `2 * minimum` replicas. The worst case is two racks, each of which must hold `minimum` replicas.
     const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
     let replicas: readonly number[] | null = null;
     for (let size = sizeMin; size <= sizeMax && replicas === null; size++) {
@@ -119,8 +118,8 @@ export class RepairPlanner {
   }
 
   /**
-   * Builds an assignment of up to `size` replicas with at most `perRackMax` in each rack. It keeps the current replicas
-   * where possible, and then adds live brokers, preferring the least used rack and then the least loaded broker.
+   * Builds an assignment of up to `size` replicas, with at most `perRackMax` in each rack. Current replicas are kept
+   * where possible. New ones go to live brokers, in the least used rack first and then on the least loaded broker.
    */
   #fill(current: readonly number[], size: number, perRackMax: number): readonly number[] {
     const replicas: number[] = [];

@@ -30,7 +30,7 @@ test('a well-configured cluster has no findings, and passes all fifteen checks',
 });
 
 describe('the single replica check', () => {
-  test('reports all single-replica topics and their groups in one finding, and does not call them unwritable', () => {
+  test('reports all single-replica topics and their groups in one finding, and in no other finding', () => {
     const [audit, logs] = [topicShape('audit', [[2], [2], [3]]), topicShape('logs', [[2]])];
     const shape = clusterShape({ topics: [audit, logs], groups: [groupShape('archiver', [audit])] });
     expect(findingIds(shape)).toEqual(['single-replica']);
@@ -82,7 +82,7 @@ test('unclean leader election is critical with min.insync.replicas=1, and is not
 });
 
 describe('the internal topic check', () => {
-  test('uses the topic’s actual replicas, and lists only the groups that are stored in the affected partitions', () => {
+  test('a single-replica partition of __consumer_offsets affects only the groups that it stores', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
     const groups = ['a', 'b', 'c'].map((groupId) => groupShape(groupId, []));
     expect(reportOf(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
@@ -90,7 +90,7 @@ describe('the internal topic check', () => {
     ]);
   });
 
-  test('uses the brokers’ replication factor setting only while the topic does not exist', () => {
+  test('reports offsets.topic.replication.factor=1 only while __consumer_offsets does not exist', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
     const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     expect(findingIds(shape)).toEqual([]);
@@ -106,11 +106,11 @@ describe('brokers that are not safe to stop', () => {
     [[1, 2], 'unsafe-to-stop:at-minimum', [1, 2]],
     [[1], 'unsafe-to-stop:below-minimum', [1, 2, 3]],
     [[], 'unsafe-to-stop:offline', [1, 2, 3]],
-  ])('the ISR %j gives %s for the brokers %j', (inSyncReplicas, id, brokers) => {
+  ])('a partition with the ISR %j gives the finding %s for the brokers %j', (inSyncReplicas, id, brokers) => {
     expect(reportOf(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
   });
 
-  test('do not include a broker whose replica is still being added by a reassignment', () => {
+  test('a broker is not reported as unsafe to stop for a replica that a reassignment is still adding', () => {
     const moving = (inSyncReplicas: number[]) => {
       const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
       return clusterShape({ brokers: inRacks('abcc'), topics: [topicShape('orders', [partition])] });
@@ -128,7 +128,7 @@ describe('racks', () => {
     [[1, 4, 5], ['rack-loss:offline:a']],
     [[1, 4, 2], ['rack-loss:writes:a']],
     [[1, 4, 2, 6], []],
-  ])('the replicas %j give the findings %j', (replicas, ids) => {
+  ])('replicas on the brokers %j give the rack findings %j', (replicas, ids) => {
     expect(findingIds(onRacks(replicas))).toEqual(ids);
   });
 
@@ -151,11 +151,11 @@ describe('the quorum', () => {
     ['a voter that is behind', behind, ['fragile-quorum:node']],
     ['half of the voters in one rack', voters(1, 2, 3, 4), ['fragile-quorum:rack:a']],
     ['two of five voters in one rack', voters(1, 2, 3, 4, 5), []],
-  ])('with %s', (_, quorum, ids) => {
+  ])('gives the expected findings for a quorum with %s', (_, quorum, ids) => {
     expect(findingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
   });
 
-  test('does not pass if it has dedicated controllers, whose racks are unknown', () => {
+  test('the quorum check does not pass with dedicated controllers, because their racks are unknown', () => {
     const { findings, notChecked, passed } = reportOf(clusterShape({ quorum: voters(101, 102, 103) }));
     expect(findings).toEqual([]);
     expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);
@@ -172,15 +172,18 @@ describe('fixes', () => {
     topicShape('huddled', [[1, 4, 2]]),
   ];
 
-  test.each(['abca', 'abba'])('leave no replication findings once applied, with the racks %s', (racks) => {
-    // Use dedicated controllers, so that the result contains no findings about the quorum.
-    const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
-    const actions = reportOf(shape).findings.flatMap(({ fix }) => fix.actions);
-    expect(findingIds(shape).length).toBeGreaterThanOrEqual(4);
-    expect(findingIds(apply(shape, actions))).toEqual([]);
-  });
+  test.each(['abca', 'abba'])(
+    'applying all fixes leaves no replication findings, with brokers in the racks %s',
+    (racks) => {
+      // Use dedicated controllers, so that the result contains no findings about the quorum.
+      const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
+      const actions = reportOf(shape).findings.flatMap(({ fix }) => fix.actions);
+      expect(findingIds(shape).length).toBeGreaterThanOrEqual(4);
+      expect(findingIds(apply(shape, actions))).toEqual([]);
+    },
+  );
 
-  test('reassign the replicas and wait for completion before raising min.insync.replicas', () => {
+  test('a fix waits for its reassignment to complete before it raises min.insync.replicas', () => {
     const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
     expect(commands.flatMap((command) => command.split(' &&\n'))).toEqual([
       'reassignment=$(mktemp)',
@@ -192,7 +195,7 @@ describe('fixes', () => {
     ]);
   });
 
-  test('do not lower min.insync.replicas to 1 on a cluster with two brokers', () => {
+  test('a fix does not lower min.insync.replicas to 1 on a cluster with two brokers', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
     const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({

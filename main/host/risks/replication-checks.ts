@@ -1,5 +1,5 @@
-// The checks of replica placement and `min.insync.replicas`. They all use Kafka's effective minimum, which is the
-// setting capped by the replication factor: a topic with one replica and a minimum of 2 does accept acks=all.
+// The checks of replica placement and `min.insync.replicas`. As in Kafka, that setting is capped at the replication
+// factor. For example, a topic with one replica and `min.insync.replicas=2` accepts writes with acks=all.
 
 import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
@@ -28,13 +28,12 @@ export function checkReplication(shape: ClusterShape): Finding[] {
       return { topic, partition, replicas, minimum };
     }),
   );
-  // On a cluster with one broker, check only the current state. Its topics cannot have more replicas, so their
-  // placement is not reported.
+  // On a cluster with one broker, skip the placement checks, because its topics cannot have more replicas.
   if (shape.brokers.length === 1) return checkCurrentState(shape, all);
   const ordinary = all.filter(({ topic }) => !topic.isInternal);
   const weakInternal = all.filter((each) => each.topic.isInternal && (isSingle(each) || hasNoSpare(each)));
-  // Run the remaining checks only on partitions that tolerate the loss of one replica. The others already have their
-  // own findings, and would be reported again for each rack.
+  // Run the rack and durability checks only on partitions that tolerate the loss of one replica. The others already
+  // have their own findings, and would be reported again for each rack.
   const redundant = all.filter((each) => !isSingle(each) && !hasNoSpare(each));
   return [
     ...checkCurrentState(shape, all),
@@ -166,15 +165,12 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
   });
 }
 
-/**
- * Reports partitions that are offline or have lost in-sync replicas. A fully replicated partition that has no spare
- * replica is covered by a different finding.
- */
+/** Reports partitions that are offline, or whose ISR has shrunk to `min.insync.replicas` or below. */
 function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding[] {
   const inSync = ({ partition }: Placed) => partition.inSyncReplicas;
   const missing = (each: Placed) => each.replicas.filter((id) => !inSync(each).includes(id));
-  // The number of in-sync replicas above the effective min.insync.replicas. Kafka caps that setting at the number of
-  // assigned replicas, including those that a reassignment is adding.
+  // The ISR size minus the effective `min.insync.replicas`. Kafka caps that setting at the number of replicas,
+  // including those that a reassignment is adding.
   const margin = ({ topic, partition }: Placed): number =>
     partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
   const offline = all.filter(({ partition }) => partition.leader < 0);

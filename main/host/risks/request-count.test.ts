@@ -30,7 +30,7 @@ const settings = { 'min.insync.replicas': '2', 'cleanup.policy': 'delete', 'rete
 const configs = Object.entries(settings).map(([name, value]) => ({ name, value, synonyms: [] }));
 const currentVoters = brokerIds.map((replicaId) => ({ replicaId, lastFetchTimestamp: 1, lastCaughtUpTimestamp: 1 }));
 
-/** Each topic has one group of the same name, which is stopped with a lag of 5. */
+/** The mocked responses. Each topic has one group of the same name, with no members and a lag of 5 per partition. */
 const responses: Readonly<Record<string, (request: never, brokerId: number) => object>> = {
   Metadata: () => ({ clusterId: 'large', brokers: brokerIds.map((nodeId) => ({ nodeId, rack: null })), topics }),
   ApiVersions: () => ({ finalizedFeatures: [] }),

@@ -20,11 +20,11 @@ describe('disks', () => {
     [{ usableBytes: 19e9 }, [{ id: 'disk-filling:full', level: 'warning' }]],
     [{ usableBytes: 4e9 }, [{ id: 'disk-filling:full', level: 'critical' }]],
     [{ error: 'KAFKA_STORAGE_ERROR', totalBytes: null }, [{ id: 'disk-filling:failed' }]],
-  ])('a directory with %j', (overrides, findings) => {
+  ])('gives the expected findings for a log directory with %j', (overrides, findings) => {
     expect(reportOf(withDir(overrides)).findings).toMatchObject(findings);
   });
 
-  test('a disk of unknown size is not checked', () => {
+  test('a disk of unknown size is reported as not checked', () => {
     expect(reportOf(withDir({ totalBytes: null })).notChecked).toMatchObject([
       { id: 'disk-sizes', subjects: ['broker 1'] },
     ]);
@@ -51,12 +51,12 @@ describe('disks', () => {
     ['events', { 'retention.ms': '-1', 'remote.storage.enable': 'true', 'local.retention.ms': '1000' }, false],
     ['app-join-repartition', { 'retention.ms': '-1' }, false],
     ['__share_group_state', { 'retention.ms': '-1' }, false],
-  ])('%s with %j is unbounded: %s', (name, settings, isUnbounded) => {
+  ])('the topic %s with %j is reported as growing without limit: %s', (name, settings, isUnbounded) => {
     expect(findingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
   });
 });
 
-test('aborting a transaction is suggested only if all coordinators confirm that they do not know it', () => {
+test('aborting a transaction is suggested only if it is confirmed to be hanging', () => {
   const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
   const findings = (doubt: string | null) =>
     reportOf(withTopic('orders'), { hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }] })
@@ -78,7 +78,7 @@ describe('state topics', () => {
     [['mm2-configs.east.internal', 'mm2-status.east.internal'], true],
     [['vehicle-connect-status'], false],
     [['connection-status', 'connection-config'], false],
-  ])('%j must not use retention: %s', (names, isState) => {
+  ])('the topics %j are recognized as state topics that must be compacted: %s', (names, isState) => {
     const withPolicy = (policy: string) =>
       clusterShape({ topics: names.map((name) => topicShape(name, undefined, { 'cleanup.policy': policy })) });
     expect(reportOf(withPolicy('compact,delete')).findings).toMatchObject(
@@ -101,7 +101,7 @@ test.each([
   [1200, 1300, ['warning']],
   [1200, 1200, ['info']],
   [999, null, []],
-])('%i producer ids, and then %s, give the levels %j', (first, now, levels) => {
+])('a producer id count that goes from %i to %s gives findings with the levels %j', (first, now, levels) => {
   const { findings } = reportOf(withTopic('orders'), { producerCounts: new Map([['orders-0', { first, now }]]) });
   expect(findings.map(({ level }) => level)).toEqual(levels);
 });
@@ -115,7 +115,7 @@ describe('timestamps', () => {
     ['ten minutes ahead', nowMs + 600_000, []],
     ['in seconds', nowMs / 1000, ['timestamps-defeat-retention:past']],
     ['a day old', nowMs - 86_400_000, []],
-  ])('that are %s', (_, timestamp, ids) => {
+  ])('gives the expected findings for timestamps that are %s', (_, timestamp, ids) => {
     expect(findingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
     expect(findingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
   });

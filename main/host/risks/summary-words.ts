@@ -45,12 +45,14 @@ const causeTexts = {
   'offline-partitions': 'reads offline partitions',
 };
 
-/** Returns the non-empty lists of an outage, each with its heading. */
+/**
+ * Returns the lists of partitions and groups that an outage affects, each with its heading. Empty lists are omitted.
+ */
 export function outageLists(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
   const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
   const marked = (names: readonly string[], before: readonly string[]): string[] => {
     const existing = new Set(before);
-    // A terminal shows only the start of a list, which the 50 partitions of an internal topic would otherwise fill.
+    // Sort internal topics last. The terminal shows only the start of each list, and their 50 partitions would fill it.
     const internalLast = [...names].sort((a, b) => Number(a.startsWith('__')) - Number(b.startsWith('__')));
     return internalLast.map((name) => (existing.has(name) ? `${name} (already)` : name));
   };

@@ -1,6 +1,6 @@
-// Reads the services of a compose file: their role, environment, published ports and commands. Variables are replaced
-// by their defaults only. The process environment and `.env` are not read, so no secret of this machine reaches the
-// result.
+// Reads the services of a compose file: their role, environment, published ports and commands. A `${NAME:-default}`
+// variable is always replaced by its default. The process environment and `.env` are not read, so that local secrets
+// cannot end up in the result.
 
 import type { YamlDocument, YamlPath } from '../../../serde/yaml/yaml-documents.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from './conversion.ts';
 
 export type ComposeVariable = {
-  /** Null if the value comes from the environment in which compose runs. */
+  /** The variable's value, or null if it depends on the shell environment and has no default. */
   readonly value: string | null;
   readonly skip: SkipReporter;
 };
@@ -30,7 +30,8 @@ export type ComposeService = {
   readonly script: string;
   readonly fields: YamlMapping;
   /**
-   * Returns a function that reports an item as not converted, with the line number of the given key of this service.
+   * Returns a function for reporting that something in this service is not converted. The report cites the line of the
+   * YAML key at `path`.
    */
   readonly skipAt: (...path: YamlPath) => SkipReporter;
 };
@@ -46,7 +47,7 @@ export function readComposeServices(
   skipAtLine: (line: number) => SkipReporter,
 ): ComposeService[] {
   const root = asMapping(document.value);
-  // The first version of the format has its services at the top level.
+  // In version 1 of the Compose format, the services are at the top level.
   const prefix = 'services' in root ? ['services'] : [];
   const services = 'services' in root ? asMapping(root['services']) : root;
   return Object.keys(services).map((name) => {
@@ -72,7 +73,7 @@ export function isComposeFile(value: unknown): boolean {
   return 'services' in root || Object.values(root).some((service) => 'image' in asMapping(service));
 }
 
-/** Resolves `extends` within the file. */
+/** Returns a service's definition merged with that of the service that it `extends`, if that is in the same file. */
 function withExtended(services: YamlMapping, name: string, seen: ReadonlySet<string>): YamlMapping {
   const { extends: extended, ...own } = asMapping(services[name]);
   const base = scalarToText(extended) ?? scalarToText(asMapping(extended)['service']);
@@ -97,14 +98,14 @@ function roleOf(
     return 'registry';
   const roles = valueOf('PROCESS_ROLES') ?? environment.get('NODE_ROLE')?.value;
   if (roles === 'controller') return 'controller';
-  // Ignore a broker variable whose value is a placeholder such as "ignored". Containers that only run Kafka's tools set
-  // such values, because Confluent's images require the variables.
+  // Whether a variable marks the service as a broker. Placeholder values such as "ignored" do not count: Confluent's
+  // images require these variables even in containers that only run Kafka's tools.
   const isBrokerVariable = ([name, { value }]: [string, ComposeVariable]) =>
     brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
   if ([...environment].some(isBrokerVariable)) return 'broker';
   if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
-  // A service with a broker image is a broker only if it has no command or a command that starts a broker, because
-  // these images are also used to run Kafka's tools.
+  // Broker images are also used to run Kafka's tools. Such a service is therefore a broker only if it has no command,
+  // or its command starts a broker.
   return brokerImage.test(image) && (command === '' || brokerCommand.test(command)) ? 'broker' : 'other';
 }
 

@@ -12,8 +12,8 @@ import { parseNonNegativeInteger } from './conversion.ts';
 export type BrokerSetting = ComposeVariable & { readonly variable: string };
 
 /**
- * Matches the broker settings that are dropped without a warning: those that are converted to other keys of the project
- * file, and those that only connect the containers to each other.
+ * Matches the broker settings that are dropped without a warning. They either map to other keys of the project file, or
+ * only wire the containers together.
  */
 const replacedSetting =
   /^(?:(?:broker|node)\.id|broker\.rack|process\.roles|listeners|port|host\.name|advertised\..*|listener\.security\.protocol\.map|controller\.(?:listener\.names|quorum\.(?:voters|bootstrap\.servers))|inter\.broker\.listener\.name|zookeeper\..*|create\.topics.*|log\.dirs?|metadata\.log\.dir|(?:kraft\.)?cluster\.id|enable\.kraft)$/;
@@ -71,7 +71,7 @@ export function convertBrokerSettings(
 
 function convertSetting(name: string, value: string | null, brokers: number): { value: string } | { reason: string } {
   if (value === null) return { reason: 'its value comes from a variable without a default' };
-  // StandardAuthorizer replaces the ZooKeeper-based authorizers, and has the same rules.
+  // Replace Kafka's ZooKeeper-based authorizers with StandardAuthorizer, which applies ACLs in the same way.
   if (name === 'authorizer.class.name' && /^(?:kafka|org\.apache\.kafka)\..*Authorizer$/.test(value)) {
     return { value: standardAuthorizer };
   }

@@ -30,8 +30,8 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): SourceTopic
   const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
   const starts = [...text.matchAll(creationCommand)];
   return starts.flatMap(({ index, 0: command }, position) => {
-    // End this command's arguments at the next topic command at the latest, because a folded YAML string joins all
-    // lines of a script into one.
+    // The arguments end at the next topic command if there is no separator before it. A folded YAML string puts all
+    // commands on one line.
     const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
     const words = line
       .split(/\s+/)
@@ -56,7 +56,7 @@ function kafkaTopic(words: readonly string[], skip: SkipReporter): SourceTopic {
 }
 
 function rpkTopics(written: readonly string[], skip: SkipReporter): SourceTopic[] {
-  // A short option can be joined with its value, as in -p6.
+  // Split a short option that is joined with its value, as in -p6.
   const words = written.flatMap((word) => /^(-[prc])=?(.+)$/.exec(word)?.slice(1) ?? word);
   const takesValue = (word = '') => /^-[^=]+$/.test(word) && !['--if-not-exists', '-v', '--verbose'].includes(word);
   const names = words.filter((word, index) => !word.startsWith('-') && !takesValue(words[index - 1]));

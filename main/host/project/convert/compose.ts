@@ -51,8 +51,8 @@ export function convertCompose(document: YamlDocument, skipAtLine: (line: number
 }
 
 /**
- * Reports the parts of a service that are not converted: the whole service if it is neither a broker nor a registry,
- * and any files or scripts that could contain more settings or topics.
+ * Reports the parts of a service that are not converted. That is the whole service unless it is a broker or a registry.
+ * For a broker, it is the files and scripts that are not read.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {
@@ -101,8 +101,8 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
 }
 
 /**
- * Returns the first broker's client port. The other brokers get consecutive ports, and a warning is reported for each
- * broker whose port in the compose file differs.
+ * Returns the first broker's client port. Highwater gives the other brokers consecutive ports, so each broker whose
+ * port changes is reported.
  */
 function convertPorts(brokers: readonly Broker[]): number | undefined {
   const ports = brokers.map(clientPortOf);

@@ -1,4 +1,4 @@
-// The state and value helpers that the converters share.
+// Types and helpers shared by the converters from compose and Strimzi files to project files.
 
 import { isInternalOrSchemasTopic } from '../../../core/internal-topics.ts';
 import { plural } from '../../../rehearsal/timeline/format.ts';
@@ -6,8 +6,7 @@ import { findTopicConfigProblem } from '../load-project.ts';
 import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 
 /**
- * Reports that an item of the source file is not converted, and why. Each such function is already bound to the item's
- * file and line.
+ * Reports that an item of the source file is not converted, and why. The function adds the item's file name and line.
  */
 export type SkipReporter = (message: string) => void;
 
@@ -42,7 +41,7 @@ export function parseNonNegativeInteger(text: string | undefined): number | unde
 }
 
 /**
- * Converts config values that spell a number or a boolean to that type, so that they are written to YAML without
+ * Converts config values such as "3" and "true" to numbers and booleans, so that they are written to YAML without
  * quotes.
  */
 export function parseConfigValues(
@@ -55,7 +54,10 @@ export function parseConfigValues(
   return Object.fromEntries([...configs].map(([name, value]) => [name, typed(value)]));
 }
 
-/** Keeps the topics and settings that a cluster of `brokers` brokers accepts, and reports the rest. */
+/**
+ * Converts the topics for a cluster with the given number of brokers. Invalid topics and settings are left out and
+ * reported.
+ */
 export function convertTopics(topics: readonly SourceTopic[], brokers: number): Record<string, ProjectFileTopic> {
   const converted = new Map<string, ProjectFileTopic>();
   for (const topic of topics) {

@@ -12,14 +12,14 @@ function convert(text: string) {
   return { ...load(renderConvertedProject(header, conversion)), skipped: conversion.skipped.join('\n') };
 }
 
-test('the starter file is valid, also with its commented examples enabled', () => {
+test('the starter project file is valid, even with its example lines uncommented', () => {
   const text = renderStarterProject({ ...header, name: '2024' });
   expect(load(text)).toMatchObject({ name: '2024', topics: [{ name: 'orders' }] });
   const enabled = text.replaceAll(/^( *)# (?=racks|configs|users|acls| )/gm, '$1');
   expect(load(enabled)).toMatchObject({ cluster: { racks: ['a', 'b', 'c'] }, acls: { length: 2 }, warnings: [] });
 });
 
-test('converts brokers, ports, settings, the registry and topic creation commands, and lists what was not converted', () => {
+test('converts a compose file to a project file, and lists what was not converted', () => {
   const { cluster, topics, skipped } = convert(`x-shared: &shared
   KAFKA_NUM_PARTITIONS: \${PARTITIONS:-4}
   KAFKA_LOG_RETENTION_MS: \${RETENTION}

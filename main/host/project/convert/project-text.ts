@@ -9,7 +9,10 @@ export type ProjectConversionResult = {
   readonly skipped: readonly string[];
 };
 
-/** `schemaPath` is the location of the JSON Schema for editors, or null if it is not installed in the project. */
+/**
+ * The values for the top of a generated project file. `schemaPath` locates the JSON Schema for editors, and is null if
+ * the user's project does not have it installed.
+ */
 export type ProjectHeader = { readonly name: string; readonly fileName: string; readonly schemaPath: string | null };
 
 function headerLines({ fileName, schemaPath }: ProjectHeader): string[] {
