@@ -1,5 +1,5 @@
-// The faults that one broker injects into itself, as plain data. The supervisor sends the complete set whenever it
-// changes. main/cluster/faults/ computes it from the user-facing faults (core/faults.ts).
+// The faults that one broker injects into itself, as plain data. The supervisor sends the complete set whenever the set
+// changes. main/cluster/faults/ computes the set from the faults that the user has injected (core/faults.ts).
 
 import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults.ts';
 import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';
@@ -8,8 +8,8 @@ import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';
  * Faults on the link to a peer broker or to clients. `out` affects the data that this broker sends, and `in` the data
  * that it receives.
  *
- * Between two brokers, each broker applies the faults only to the connections that it opened itself. Faults on the link
- * to clients apply to the connections that clients opened to this broker.
+ * Faults on the link to a peer apply only to the connections that this broker opened. Faults on the link to clients
+ * apply to the connections that clients opened to this broker.
  */
 export type LinkFaults = {
   readonly peer: LinkEnd;
@@ -34,20 +34,23 @@ export type ClockFaults = readonly {
 /** A `hold` fault, which intercepts the next matching request to this broker, or the response to that request. */
 export type BrokerMessageHold = {
   readonly holdId: string;
-  /** The sender of the request. */
+  /** The broker or clients whose requests the fault matches. */
   readonly peer: FaultPeer;
-  /** The client id to match, or null to match any. */
+  /** The client id to match. Null matches every client id except those of Highwater's own clients. */
   readonly clientId: string | null;
   readonly apiKey: number;
   readonly message: MessagePart;
 };
 
-/** An `error` fault. The broker's request handlers apply it, because it needs the decoded request. */
+/**
+ * An `error` fault, which makes matching requests fail with `errorCode`. It is applied in the broker's request
+ * handlers, because matching needs the decoded request.
+ */
 export type BrokerErrorFault = {
   readonly faultId: string;
   readonly apiKey: number;
   readonly errorCode: number;
-  /** The topic whose part of a request fails, or null for the whole request. */
+  /** The topic that gets the error, or null if the whole request gets it. */
   readonly topic: string | null;
   /** The client id to match, or null to match any. */
   readonly clientId: string | null;
@@ -55,8 +58,8 @@ export type BrokerErrorFault = {
   /** The number of requests to fail, or null for no limit. */
   readonly count: number | null;
   /**
-   * How many requests this fault has already failed, according to the supervisor. A restarted broker continues counting
-   * from this number.
+   * How many requests this fault has already failed. The supervisor keeps this count, so that a restarted broker does
+   * not start again from zero.
    */
   readonly failed: number;
 };

@@ -29,14 +29,15 @@ export class FaultyConnection implements Connection {
   #isPaused = false;
   #isBasePaused = false;
   #isDrainAwaited = false;
-  /** True once the owner has destroyed the connection. After that, only the close event is delivered. */
+  /** True once `destroy` has been called. After that, only the close event is delivered. */
   #isAbandoned = false;
   #isCloseReported = false;
   #endWatch: () => void = () => undefined;
 
   /**
-   * `lines` is the link to the peer if the peer is already known. Otherwise `lines` is a function that selects the link
-   * from the first bytes received, or returns null if no faults apply.
+   * For an outgoing connection, `lines` is the link to the peer. For an accepted connection, the peer is not known yet,
+   * so `lines` is a function that selects the link from the first bytes received. If the function returns null, no
+   * faults apply.
    */
   constructor(clock: Clock, base: Connection, lines: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;
@@ -57,7 +58,7 @@ export class FaultyConnection implements Connection {
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
       // While incoming data is delayed, do not let the socket read into the receiver's buffer. The receiver may copy
-      // delayed data into that buffer before the read completes, and the read would overwrite that data.
+      // delayed data into the same buffer, and the socket's read would overwrite it.
       roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {

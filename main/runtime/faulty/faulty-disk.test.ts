@@ -56,7 +56,7 @@ describe('FaultyDisk on power loss', () => {
     expect([text('former'), text('mark')]).toEqual([null, null]);
   });
 
-  it('rolls back thousands of files correctly, whether or not they were reopened', () => {
+  it('rolls back thousands of files, including files that were closed and reopened', () => {
     for (let n = 0; n < 3000; n++) {
       const file = disk.open(at(`log-${n}`), 'create');
       // Preallocated space that was never written does not count as lost.
@@ -70,7 +70,7 @@ describe('FaultyDisk on power loss', () => {
     expect([text('log-0'), text('log-1')?.length, text('log-2'), text('log-2999')]).toEqual(['', 10_000, '', '']);
   });
 
-  it('keeps data written before an asynchronous sync, but not data written during it', async () => {
+  it('keeps data that was written before an asynchronous sync started, and loses data written while it ran', async () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('before'), 0);
     const syncing = file.sync();
@@ -80,7 +80,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('before');
   });
 
-  it('restores synced bytes that were overwritten or truncated, in any order', () => {
+  it('restores synced bytes after a mix of overwrites and truncations', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123456789'), 0);
     file.syncNow();
@@ -113,7 +113,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('removed')).toBe('m');
   });
 
-  it('keeps file creations, renames and removals made before any sync, like a journaling file system', () => {
+  it('keeps an earlier file creation and rename once any other file is synced, like a journaling file system', () => {
     written('made', '');
     disk.rename(at('made'), at('named'));
     written('other', 'x', 'sync');
@@ -156,7 +156,7 @@ describe('FaultyDisk on power loss', () => {
     expect(lengths.size).toBeGreaterThan(10);
   });
 
-  it('fails all later operations', () => {
+  it('fails every operation after the power loss', () => {
     const file = disk.open(at('log'), 'create');
     disk.losePower(null);
     expect(() => file.write(bytes('x'), 0)).toThrow(code('io'));

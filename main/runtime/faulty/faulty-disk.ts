@@ -13,8 +13,8 @@ import { UnsyncedFileTracker } from './unsynced-files.ts';
 import { UnsyncedDirectoryChanges } from './unsynced-names.ts';
 
 /**
- * The size of the largest removed or replaced file that a simulated power loss can restore. The removal of a larger
- * file is treated as durable.
+ * A simulated power loss can restore a removed or replaced file only up to this size. The removal of a larger file is
+ * treated as durable.
  */
 const contentsBytesMax = 1024 * 1024;
 
@@ -60,7 +60,10 @@ export class FaultyDisk implements Disk {
     this.#hasFaults = JSON.stringify(faults) !== JSON.stringify(noFaults.disk);
   }
 
-  /** Rolls the disk back to its synced state. All later operations fail. */
+  /**
+   * Rolls the disk back to its synced state. With `torn`, a random part of the unsynced changes survives. All later
+   * operations fail.
+   */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
     this.#isDead = true;
     let lostFiles = 0;
@@ -137,8 +140,8 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // A simulated power loss cannot restore a removed directory or large file, so treat this removal as durable.
-    // Directory changes become durable in order, so all earlier changes become durable too.
+    // The contents of a directory or a large file are not saved, so a simulated power loss cannot undo this removal.
+    // Mark it as durable, along with all earlier directory changes, because they become durable in order.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
   }
@@ -157,7 +160,8 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
-    // Track the removal before awaiting it, so that a simulated power loss orders the removal before any later rename.
+    // Record the removal before awaiting it. Otherwise a rename made during the wait would be recorded first, and a
+    // simulated power loss would undo the two in the wrong order.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);
@@ -267,7 +271,7 @@ export class FaultyDisk implements Disk {
     };
   }
 
-  /** Returns the contents that would survive a power loss, or null if the file is too large to keep in memory. */
+  /** Returns the file contents that would survive a power loss, or null if the file is too large to keep in memory. */
   #durableContents(path: string): Uint8Array | null {
     const file = this.#base.open(path, 'read');
     let contents: Buffer;

@@ -14,8 +14,8 @@ export type FaultyFileDependencies = {
   beginNames(): number;
   finishNames(mark: number): void;
   /**
-   * Adds to the disk's total the extra memory that this file uses for copies of synced data that was overwritten or
-   * truncated.
+   * Reports that this file has saved `bytes` more bytes of overwritten or truncated data for a rollback. The disk
+   * limits the total.
    */
   noteKept(bytes: number): void;
 };
@@ -103,8 +103,7 @@ export class FaultyFile implements File {
   }
 
   /**
-   * Prepares a write: throws if an active fault fails it, and tracks it as unsynced. Returns how many of the write's
-   * bytes fit on the disk.
+   * Checks a write against the active faults and records it as unsynced. Returns how many of its bytes fit on the disk.
    */
   #prepare(position: number, length: number): number {
     this.#host.check('write', this.path);

@@ -14,7 +14,7 @@ const host = '127.0.0.1';
 const clock = nodeClock();
 const peerId = 2;
 let listener: Listener;
-/** The peer's connections, which echo all text in upper case. */
+/** The peer's ends of the connections. The peer echoes all text in upper case. */
 let echoes: Connection[];
 let network: FaultyNetwork;
 let opened: Connection[];
@@ -90,7 +90,7 @@ async function until(condition: () => boolean): Promise<void> {
 const quietMs = 60;
 
 describe('a cut link', () => {
-  it('holds outgoing data without resetting the connection, and delivers it in order after healing', async () => {
+  it('holds back outgoing data without a reset, and delivers it in order when the link heals', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
     side.say('one ');
@@ -152,7 +152,7 @@ describe('a cut link', () => {
     await until(() => side.text === 'answer');
   });
 
-  it('delays the peer’s close until it heals', async () => {
+  it('delays the peer’s close until the link heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
     link({ in: { isCut: true }, out: { isCut: true } });
@@ -163,7 +163,7 @@ describe('a cut link', () => {
     await until(() => side.isClosed);
   });
 
-  it('delays a local close from reaching the peer until it heals', async () => {
+  it('delays a local close from reaching the peer until the link heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
     let isToldThere = false;
@@ -190,7 +190,7 @@ describe('a cut link', () => {
     },
   );
 
-  it('applies backpressure when too much data is held, and signals drain after healing', async () => {
+  it('applies backpressure when too much data is held, and signals drain when the link heals', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
     expect(side.say('x'.repeat(1000))).toBe(true);
@@ -222,7 +222,7 @@ describe('a cut link', () => {
     await until(() => side.text === 'ONE TWO');
   });
 
-  it('does not affect other peers', async () => {
+  it('does not affect the connections of other links', async () => {
     const side = await connect();
     link({ out: { isCut: true } }, 'clients');
     side.say('hello');
@@ -252,7 +252,7 @@ describe('a slow link', () => {
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(199);
   });
 
-  it('delivers all data despite packet loss, delayed by retransmissions', async () => {
+  it('delivers all data after retransmission delays when packets are lost', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     network = faultyNetworkOn(world.runtimeFor(1).clock);
     const side = await connect();

@@ -1,6 +1,6 @@
-// The network of a broker whose links may have faults. Each broker injects faults, in both directions, into the
-// connections that it opened and into those that clients opened to it. Every connection between two brokers is
-// therefore handled by the broker that opened it, so fault injection needs neither root privileges nor a proxy process.
+// The network of a broker whose links may have faults. A broker injects faults, in both directions, into the
+// connections that it opened and into those that clients opened to it. That covers every connection in the cluster, so
+// fault injection needs neither root privileges nor a proxy process.
 
 import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
@@ -96,7 +96,8 @@ export class FaultyNetwork implements Network {
           endIn();
           resolve(isDone);
         };
-        // Restart the simulated TCP handshake whenever the link's faults change, as a retransmitted SYN would.
+        // Restart the simulated TCP handshake whenever the link's faults change. This has the effect of a retransmitted
+        // SYN.
         const endOut = out.watch(() => end(false));
         const endIn = incoming.watch(() => end(false));
       });

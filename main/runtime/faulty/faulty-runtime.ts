@@ -23,7 +23,10 @@ export type FaultyRuntime = {
   setNeighbours(neighbours: PeerBrokerPorts): void;
   /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;
-  /** Discards all unsynced data. The process must then exit without doing anything else. */
+  /**
+   * Discards the unsynced data. With `torn`, a random part of it survives. The process must then exit without doing
+   * anything else.
+   */
   losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
 };
 

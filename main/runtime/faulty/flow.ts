@@ -88,8 +88,8 @@ export class InFlightDataQueue {
   }
 
   /**
-   * Recomputes arrival times after the link's faults have changed. Queued data keeps its order, and never arrives later
-   * than it would if it were sent now.
+   * Recomputes the arrival times after the link's faults have changed. Unless the link is now cut, each segment gets
+   * the earlier of its old arrival time and the time it would have if it were sent now. Segments stay in order.
    */
   #replan(): void {
     let before = 0;

@@ -3,7 +3,7 @@
 import { int16At, int32At, uint32At } from '../../core/big-endian.ts';
 
 const prefixBytes = 4;
-/** The size of the frame length, API key, API version, correlation id and client id length. */
+/** The combined size of the frame length, API key, API version, correlation id and client id length. */
 const bytesBeforeClientId = 14;
 
 /** The header fields that every request starts with. */

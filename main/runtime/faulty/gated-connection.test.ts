@@ -42,7 +42,8 @@ afterEach(async () => {
 
 /** Responds to each request with its correlation id. */
 function serve(connection: Connection): void {
-  // Capture the current test's event list, so that a late disconnect is not added to the next test's list.
+  // Keep a reference to the current test's `heard` list, so that a late disconnect is not added to the next test's
+  // list.
   const told = heard;
   let unread = Buffer.alloc(0);
   let name = '';
@@ -133,7 +134,7 @@ test('a held request delays later requests on its connection, but not those on o
   expect(shop.answers).toEqual([1, 2, 3]);
 });
 
-test('recognizes a request that arrives byte by byte', async () => {
+test('holds a matching request that arrives byte by byte', async () => {
   const shop = await dial('shop');
   gate.apply([wanted()]);
   shop.ask(metadata, 1, 1);
@@ -183,7 +184,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('a hold fault matches by peer or client id, and matches Highwater’s own clients only by their client id', async () => {
+test('a hold fault matches by peer or client id, and ignores Highwater’s own clients unless it names them', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([wanted({ holdId: 'broker', peer: 2 }), wanted({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

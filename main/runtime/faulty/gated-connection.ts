@@ -1,6 +1,6 @@
 // An accepted connection on which a `hold` fault can intercept an individual request or response. Like TCP, the
-// connection preserves order, so all data behind a held message waits too. While no `hold` fault is waiting for a
-// message, the connection only tracks frame boundaries.
+// connection preserves order, so all data behind a held message waits too. While no `hold` fault is active, the
+// connection passes all data through and only tracks frame boundaries.
 
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
@@ -12,8 +12,8 @@ const unreadBytesMax = 8 * 1024 * 1024;
 /** Beyond this many bytes queued behind a held response, `write` signals backpressure. */
 const unsentBytesMax = 64 * 1024;
 /**
- * The maximum number of requests that are remembered so that their responses can be held. Without a limit, requests
- * that never get a response would accumulate.
+ * To hold a response, the connection must remember its request. At most this many requests are remembered, because some
+ * never get a response and would accumulate.
  */
 const awaitedRequestsMax = 100;
 const prefixBytes = 4;
@@ -121,8 +121,8 @@ export class GatedConnection implements Connection {
   }
 
   /**
-   * Delivers buffered data until it reaches a request that must be held. `passesFirst` skips the check for the first
-   * request, which has just been released.
+   * Delivers the buffered data, up to the next request that must be held. If `passesFirst` is true, the first request
+   * has just been released and is delivered without a check.
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);
@@ -149,15 +149,15 @@ export class GatedConnection implements Connection {
     if (this.#heldRequest === null) return;
     this.#heldRequest = null;
     this.#deliver(true);
-    // Stay paused if another `hold` fault has intercepted one of the requests that were just delivered from the queue.
+    // Another `hold` fault may have intercepted a later request in the queue. In that case, keep waiting.
     if (this.#heldRequest !== null) return;
     if (this.#closed !== null) this.#reportClose(this.#closed.reason);
     else if (!this.#isPaused) this.#base.resume();
   }
 
   /**
-   * Returns the index of the chunk that starts the first response to hold, or `chunks.length` if there is none.
-   * Responses are always written whole, and never share a chunk.
+   * Returns the index of the chunk that starts the first response to hold, or `chunks.length` if there is none. This
+   * relies on each `write` containing complete responses, and on no chunk containing parts of two responses.
    */
   #findResponseToHold(chunks: readonly Uint8Array[]): number {
     let index = 0;

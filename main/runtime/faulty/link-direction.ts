@@ -1,5 +1,5 @@
-// One direction of the link to one peer, which computes when bytes sent now will arrive. All connections to that peer
-// share this object, and therefore share any bandwidth limit.
+// One direction of the link to one peer. It computes the arrival time of the bytes sent over it. All connections to
+// that peer share this object, and therefore share any bandwidth limit.
 
 import { faultFreeLink, type LinkCondition } from '../../core/link-conditions.ts';
 import type { Clock, Random, Timer } from '../runtime.ts';
@@ -19,7 +19,7 @@ export class LinkDirection {
   #isCut = false;
   /** While the link is flapping, the timer that next cuts or restores it. */
   #flapTimer: Timer | null = null;
-  /** The time until which earlier data occupies the bandwidth. */
+  /** Under a bandwidth limit, the time at which the link finishes transmitting the data sent so far. */
   #busyUntilMs = 0;
 
   constructor(clock: Clock, random: Random) {
@@ -43,8 +43,8 @@ export class LinkDirection {
   }
 
   /**
-   * Recomputes the link's state and notifies the watchers. For a flapping link, this method runs each time the link is
-   * cut or restored.
+   * Recomputes the link's state and notifies the watchers. For a flapping link, it also schedules itself for the next
+   * time that the link is cut or restored.
    */
   #settle(): void {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
@@ -88,16 +88,15 @@ export class LinkDirection {
 
   /**
    * Returns the delay that packet loss causes: a lost segment is resent after a timeout, and all later data waits for
-   * it. TCP fast retransmit, which takes only one round trip, is not modeled because it does not occur on a link with
-   * little traffic.
+   * it. TCP fast retransmit is not modeled, because it does not occur on a link with little traffic.
    */
   #retransmissionMs(byteCount: number, loss: number): number {
     if (loss === 0) return 0;
     const segments = Math.ceil(byteCount / segmentBytes);
     let delayMs = 0;
     let timeoutMs = retransmissionMs;
-    // The probability that at least one of the segments is lost. After the first loss, `chance` is the probability that
-    // the retransmitted segment is lost too.
+    // Start with the probability that at least one segment is lost. Each retransmission is a single segment, which is
+    // lost with the probability `loss`.
     let chance = 1 - (1 - loss) ** segments;
     while (this.#random.next() < chance && delayMs < retransmissionMsMax) {
       delayMs += timeoutMs;

@@ -19,8 +19,8 @@ export type InterceptedMessage = {
 
 export type MessageGateOptions = {
   /**
-   * Maps a client id to the broker or client that sent the request. Returns null for Highwater's own clients, whose
-   * requests are intercepted only by a `hold` fault that names their client id.
+   * Maps a request's client id to its sender: a broker or `clients`. Returns null for Highwater's own clients. A `hold`
+   * fault intercepts their requests only if it names their client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onCaught: (message: InterceptedMessage) => void;
@@ -28,7 +28,7 @@ export type MessageGateOptions = {
   readonly onGivenUp: (holdId: string) => void;
 };
 
-/** A handle to the connection that is holding a message. */
+/** Releases or drops a message that a connection is holding. */
 export type HeldMessageControls = { release(): void; drop(): void };
 
 export class MessageGate {
@@ -63,9 +63,7 @@ export class MessageGate {
     holder.drop();
   }
 
-  /**
-   * Whether a `hold` fault is waiting to intercept this request or its response. `message` selects which of the two.
-   */
+  /** Whether a `hold` fault is waiting for this request, or for its response if `message` is `answer`. */
   wants(request: RequestHeaderFields, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }

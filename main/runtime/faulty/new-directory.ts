@@ -1,5 +1,5 @@
-// Caches the entries of the most recently created directory, so that checking whether a file exists in that directory
-// needs no system call. Creating a partition makes about ten such checks.
+// Caches the file names in the most recently created directory, so that checking whether a file exists there needs no
+// system call. Creating a partition makes about ten such checks.
 
 export class NewDirectoryCache {
   #path: string | null = null;

@@ -1,9 +1,12 @@
-// A map from file paths to values, stored as a tree so that a whole directory can be moved or deleted in one step. With
-// tens of thousands of files, a prefix search would stall the broker on every rename.
+// A map from file paths to values, stored as a tree so that a whole directory can be moved or deleted in one step. A
+// flat map would have to scan tens of thousands of paths on every rename, which would stall the broker.
 
 type Branch<T> = Map<string, Branch<T> | T>;
 
-/** File names repeat in every partition directory, so up to this many are interned. */
+/**
+ * The maximum number of interned file names. Interning saves memory, because every partition directory has files with
+ * the same names.
+ */
 const sharedNamesMax = 256;
 
 /**
@@ -12,7 +15,7 @@ const sharedNamesMax = 256;
 export class PathTree<T extends number | object> {
   readonly #root: Branch<T> = new Map();
   readonly #sharedNames = new Map<string, string>();
-  /** The most recently used directory. The files of one log are usually accessed consecutively. */
+  /** Caches the most recently used directory, because the files of one log are usually accessed consecutively. */
   #last: { readonly path: string; readonly branch: Branch<T> } | null = null;
 
   get(path: string): T | undefined {
@@ -95,7 +98,7 @@ export class PathTree<T extends number | object> {
   }
 }
 
-/** Copies a substring. In V8, a slice would otherwise keep the whole path string alive. */
+/** Returns an independent copy of a substring. In V8, a substring keeps the whole original string in memory. */
 function copyString(part: string): string {
   return Buffer.from(part).toString();
 }

@@ -19,9 +19,9 @@ export type RollbackTarget = {
 };
 
 /**
- * The maximum number of original bytes that are saved for one overwrite or truncation. A larger change is treated as
- * durable. Index files preallocate ten megabytes that are never written, and without this limit, truncating one during
- * recovery would read all of those bytes.
+ * One overwrite or truncation can be rolled back only if it affects at most this many synced bytes. A larger change is
+ * treated as durable. Without the limit, truncating an index file during recovery would read its ten megabytes of
+ * preallocated space.
  */
 const keptBytesMax = 1024 * 1024;
 
@@ -33,7 +33,7 @@ export class UnsyncedFile {
   /** The number of handles that have the file open for writing. */
   openCount = 0;
   #syncedSize: number;
-  /** The end of the written data. Preallocated space beyond it has nothing to lose. */
+  /** The position at which the written data ends. The file may be longer, but the rest is only preallocated space. */
   #dataEnd: number;
   #kept = nothing;
   #keptBytes = 0;

@@ -1,6 +1,6 @@
 // Tracks the files that a power loss would affect, by path. A broker with ten thousand partitions has fifty thousand
-// files that were never synced, and writes to few of them. To save memory, such an idle file is represented only by its
-// number of written bytes.
+// files that were never synced, most of them idle. To save memory, only the number of written bytes is stored for a
+// closed file that was never synced.
 
 import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
@@ -10,15 +10,9 @@ import { UnsyncedFile } from './unsynced-file.ts';
  * synced, as if the OS had flushed its page cache.
  */
 const keptBytesMax = 64 * 1024 * 1024;
-/**
- * The number of tracked files at which `#prune` first runs. It drops closed files that are fully synced, and reduces
- * closed files that were never synced to a byte count.
- */
+/** `#prune` does not run until this many files are tracked. */
 const pruneFilesMin = 1024;
-/**
- * `#prune`, which shrinks or drops the entries of closed files, runs again whenever the number of tracked files has
- * grown by this factor.
- */
+/** `#prune` runs again whenever the number of tracked files has grown by this factor. */
 const pruneGrowth = 1.25;
 
 export class UnsyncedFileTracker {
@@ -27,14 +21,17 @@ export class UnsyncedFileTracker {
   /** An upper bound on the number of tracked files. Removed files stay in the count until `#prune` next runs. */
   #count = 0;
   #pruneAtCount = pruneFilesMin;
-  /** An upper bound on the saved bytes of all files. */
+  /** An upper bound on the total size of the overwritten or truncated data that is saved for a rollback. */
   #keptBytes = 0;
 
   has(path: string): boolean {
     return this.#files.get(path) !== undefined;
   }
 
-  /** Returns undefined if the file is not tracked. `size` supplies the file's current length. */
+  /**
+   * Returns a file's unsynced state, or undefined if the file is not tracked. `size` supplies the file's current
+   * length.
+   */
   get(path: string, size: () => number): UnsyncedFile | undefined {
     const known = this.#files.get(path);
     if (typeof known !== 'number') return known;
@@ -44,7 +41,7 @@ export class UnsyncedFileTracker {
   }
 
   add(path: string, file: UnsyncedFile): void {
-    // Run `#prune` before adding the file. The new file has no unsynced writes yet, so `#prune` would drop it again.
+    // Prune first and add the file afterwards. The new file has no unsynced writes yet, so `#prune` would drop it.
     if (++this.#count >= this.#pruneAtCount) this.#prune();
     this.#files.set(path, file);
   }
@@ -63,8 +60,9 @@ export class UnsyncedFileTracker {
   }
 
   /**
-   * Adds to the total size of the saved copies of overwritten or truncated bytes. If the total exceeds `keptBytesMax`,
-   * all files are treated as synced.
+   * Adds to the running total of the data that is saved for a rollback. When the total exceeds `keptBytesMax`, it is
+   * recounted, because syncs may have freed some data. If more than half of the limit is still in use, all files are
+   * treated as synced.
    */
   noteKept(addedBytes: number): void {
     this.#keptBytes += addedBytes;

@@ -1,6 +1,6 @@
-// Tracks the directory entries that a power loss would undo: everything created, renamed or removed since the last sync
-// of any file. Journaling file systems (ext4, XFS, APFS) commit name changes in order, so every sync makes all earlier
-// ones durable, and a power loss undoes a suffix of the list.
+// Tracks the directory changes that a power loss would undo: every creation, rename and removal since the last sync of
+// any file. Journaling file systems (ext4, XFS, APFS) commit these changes in order. Any sync therefore makes all
+// earlier changes durable, and a power loss undoes only the most recent ones.
 
 import type { Disk, Random } from '../runtime.ts';
 
@@ -21,7 +21,10 @@ export class UnsyncedDirectoryChanges {
   #settledCount = 0;
   #keptBytes = 0;
 
-  /** The current position in the list of changes. A sync that starts now makes every change before it durable. */
+  /**
+   * The total number of changes so far. A sync reads this value when it starts, and passes it to `settle` when it
+   * finishes.
+   */
   get mark(): number {
     return this.#settledCount + this.#changes.length;
   }
@@ -32,7 +35,7 @@ export class UnsyncedDirectoryChanges {
     if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.settle(this.mark);
   }
 
-  /** Makes all changes before `mark`, a position in the list of changes, durable. */
+  /** Marks the first `mark` changes as durable. */
   settle(mark: number): void {
     const count = mark - this.#settledCount;
     if (count <= 0) return;
@@ -41,7 +44,10 @@ export class UnsyncedDirectoryChanges {
     this.#settledCount = mark;
   }
 
-  /** Undoes the changes, newest first, and returns how many. With `torn`, only a random suffix is undone. */
+  /**
+   * Undoes the unsynced changes, newest first, and returns how many were undone. With `torn`, a random number of the
+   * oldest changes survives.
+   */
   rollBack(disk: Disk, torn: Random | null): number {
     const kept = torn === null ? 0 : torn.below(this.#changes.length + 1);
     const lost = this.#changes.slice(kept).reverse();

@@ -1,6 +1,5 @@
-// Node tries the addresses of a host name in turn, and allows each address 250 ms by default. On a high-latency link,
-// no address responds in time, and the connection fails with the error of the last address, often an unroutable IPv6
-// one.
+// Node tries the addresses of a host name in turn, and allows each address 250 ms by default. That is too short for a
+// high-latency link. The connection then fails with the error of the last address, often an unroutable IPv6 one.
 
 /** Returns socket options that let three addresses be tried within the overall connection timeout. */
 export function addressAttemptOptions(timeoutMs: number): { readonly autoSelectFamilyAttemptTimeout: number } {

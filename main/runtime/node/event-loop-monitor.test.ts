@@ -4,7 +4,7 @@ import { nodeClock } from './node-clock.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
 
 test.each(['at', 'soon'] as const)(
-  'reports a blocking clock.%s action as the longest event-loop iteration',
+  'includes a blocking clock.%s callback in the longest event-loop iteration',
   async (how) => {
     const turns = new EventLoopMonitor();
     const clock = turns.watched(nodeClock());

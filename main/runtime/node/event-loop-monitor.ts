@@ -1,6 +1,5 @@
-// Measures how long the event loop is busy, from the first callback of an iteration to its end. During that time, the
-// process serves no requests and sends no heartbeats. This costs one setImmediate per busy iteration, and never wakes
-// an idle process.
+// Measures how long each event-loop iteration is busy, from its first callback to its end. A long iteration delays
+// requests and heartbeats. The monitor costs one setImmediate per busy iteration, and never wakes an idle process.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock } from '../runtime.ts';
@@ -26,7 +25,7 @@ export class EventLoopMonitor {
     setImmediate(this.#end);
   }
 
-  /** Wraps a clock so that its actions are measured. */
+  /** Wraps a clock so that the monitor measures its timer callbacks. */
   watched(clock: Clock): Clock {
     return {
       ...clock,

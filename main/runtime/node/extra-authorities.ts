@@ -1,6 +1,6 @@
-// Lets a broker read the certificate authorities in `NODE_EXTRA_CA_CERTS` only when it needs them. If that variable is
-// set, Node parses the file and all of its bundled authorities at startup, which can double a broker's start time. A
-// broker process therefore receives the file's path under another name.
+// Lets a broker load the certificate authorities in `NODE_EXTRA_CA_CERTS` only when it needs them. If that variable is
+// set, Node parses the file and all bundled authorities at startup, which can double a broker's start time. A broker
+// process therefore receives the file's path in a different variable.
 
 import { readFileSync } from 'node:fs';
 
@@ -25,7 +25,10 @@ export function readExtraCaCertificates(): string[] {
   }
 }
 
-/** True if there are extra authorities that are missing from Node's default trust store in this process. */
+/**
+ * Whether this process was started with `deferExtraCaCertificates`, so that Node's default trust store lacks the extra
+ * authorities.
+ */
 export function hasDeferredCaCertificates(): boolean {
   return process.env[deferredVariable] !== undefined;
 }

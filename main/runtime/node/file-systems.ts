@@ -8,18 +8,18 @@ import { statfsSync } from 'node:fs';
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
 /**
- * The overlay file system, which containers use. Whether it reports failed writes depends on the underlying file
- * system.
+ * The magic number of the overlay file system, which containers use. It does not count as device-backed, because it may
+ * not report the failed writes of the underlying file system.
  */
 const overlay = 0x794c7630;
 
 const onDevice = new Set(Object.values(kinds));
 const localTypes = new Set([...onDevice, zfs, overlay]);
 
-/** Whether a sync of the whole file system makes all writes durable and reports any failure. */
+/** Whether syncing a whole file system of this type makes all writes durable and reports any failure. */
 export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
 
-/** Whether written data is retained for as long as this machine keeps running. */
+/** Whether a file system of this type retains written data for as long as this machine keeps running. */
 export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
 export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedType(typeOf(descriptor));

@@ -7,8 +7,8 @@ import { systemErrorCode } from './disk-errors.ts';
 const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
 
 /**
- * Whether the error means that the file is in use on Windows. On other platforms, EPERM and EACCES are permanent
- * permission errors.
+ * Whether the error has one of the codes that Windows reports for a file that is in use. On other platforms, EPERM and
+ * EACCES are permanent permission errors.
  */
 export function isFileInUse(error: unknown): boolean {
   const code = systemErrorCode(error);

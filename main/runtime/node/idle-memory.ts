@@ -17,8 +17,8 @@ const growthBytesMin = 4 * 1024 * 1024;
  */
 const growthMin = 1.25;
 /**
- * The number of idle checks between a forced full garbage collection and the minor collection that shrinks V8's young
- * generation. V8 shrinks it only in a collection that follows five seconds of low allocation.
+ * After a forced full garbage collection, wait for this many idle checks and then force a minor collection. The minor
+ * collection shrinks V8's young generation, but only if allocation has been low for five seconds.
  */
 const shrinkAfterChecks = 2;
 /**

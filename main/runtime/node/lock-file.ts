@@ -1,6 +1,5 @@
 // An exclusive lock, implemented as a file that identifies the process holding the lock. A stale lock is taken over
-// (lock-holder.ts decides which locks are stale). This lock file is separate from Kafka's `.lock` file, which stays
-// empty.
+// (lock-holder.ts decides which locks are stale). This file is not Kafka's `.lock` file, which stays empty.
 
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '../runtime.ts';
@@ -60,12 +59,12 @@ export function acquireLockFile(path: string, replaced: Partial<LockOperations> 
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
-    // Lock the guard file, whose OS-level lock proves that this process is alive (see lock-guard.ts), before writing
-    // the lock file that refers to it. The guard file stays locked until the lock file is removed.
+    // Lock the guard file first, because the lock file refers to it. The operating system's lock on the guard file
+    // proves that this process is alive (see lock-guard.ts). It is held until the lock file is removed.
     guard = operations.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
-    // Remove any temporary file left by a killed process with the same pid. That file may be a hard link to the killed
-    // process's stale lock file, so writing to it would make the stale lock appear to belong to this process.
+    // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
+    // file. Remove the temporary file first. Writing to it would make the stale lock look live.
     remove(own);
     // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
     writeFileSync(own, content, { mode: 0o600 });
@@ -122,8 +121,8 @@ function removeIfStale(path: string, operations: LockOperations): void {
   if (content === null) return;
   const pid = liveLockHolderPid(content, path, operations);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
-  // Another process may be taking over the same stale lock concurrently. Move the lock file aside instead of deleting
-  // it, and put it back if its content shows that it is the other process's new lock.
+  // Another process may have replaced the stale lock with its own since the check above. Move the lock file aside
+  // instead of deleting it, and put it back if its content has changed.
   const aside = `${path}.stale.${process.pid}`;
   try {
     retryWhileInUse(() => renameSync(path, aside));

@@ -45,11 +45,11 @@ function hold(path: string): { release(): void } | null {
   try {
     descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
   } catch {
-    // Assume that the file system does not support file locks, and continue without a guard file. If the error has
-    // another cause, writing the lock file in the same directory will report that cause.
+    // Continue without a guard file, since the file system may not support locks. Any other problem is reported when
+    // the lock file is written to the same directory.
   }
-  // Verify that the guard file really is locked. On a file system that accepts the lock flag but ignores it, the guard
-  // file would make a live lock holder look dead.
+  // Verify that the guard file really is locked. Some file systems ignore the lock flag, and an unlocked guard file
+  // would make this process look dead.
   if (descriptor !== null && stateOf(path) === 'held') return { release };
   release();
   return null;

@@ -1,4 +1,4 @@
-// Stale locks whose pid belongs to a running process, and live locks that must be respected.
+// Tests how stale locks are distinguished from live ones when the lock's pid belongs to a running process.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,7 +25,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true });
 });
 
-/** Windows without PowerShell: files can be locked, but start times are unknown. */
+/** Simulates Windows without PowerShell: files can be locked, but process start times are unknown. */
 function windows() {
   const held = new Set<string>();
   const guards: GuardFileLocks = {
@@ -53,17 +53,14 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])(
-  'a lock with %s is respected while its pid is running, but is stale if it was written before the last boot',
-  (_, fields) => {
-    const { means } = windows();
-    writeFileSync(path, `${process.ppid} ${fields}\n`);
-    expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
-    utimesSync(path, 1000, 1000);
-    acquireLockFile(path, means).release();
-    expect(readdirSync(directory)).toEqual([]);
-  },
-);
+])('a lock with %s and a running pid is stale only if it predates the last boot', (_, fields) => {
+  const { means } = windows();
+  writeFileSync(path, `${process.ppid} ${fields}\n`);
+  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
+  utimesSync(path, 1000, 1000);
+  acquireLockFile(path, means).release();
+  expect(readdirSync(directory)).toEqual([]);
+});
 
 test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
   const lock = acquireLockFile(path, windows().means);
@@ -91,9 +88,12 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
-test.skipIf(process.platform === 'win32')('a frozen process of an earlier Highwater version keeps its lock', () => {
-  child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
-  writeFileSync(path, `${child.pid} @${Date.now()}\n`);
-  child.kill('SIGSTOP');
-  expect(() => acquireLockFile(path)).toThrow(`locked by process ${child.pid}`);
-});
+test.skipIf(process.platform === 'win32')(
+  'a lock in the format of earlier versions is respected while its holder is frozen',
+  () => {
+    child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
+    writeFileSync(path, `${child.pid} @${Date.now()}\n`);
+    child.kill('SIGSTOP');
+    expect(() => acquireLockFile(path)).toThrow(`locked by process ${child.pid}`);
+  },
+);

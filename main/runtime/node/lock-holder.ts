@@ -1,9 +1,11 @@
-// The content of a lock file, and whether the process that it names still holds it. A pid alone is not enough, because
-// the system reuses pids.
+// Formats the content of a lock file, and decides whether the process named in it still holds the lock. A pid alone is
+// not enough, because the system reuses pids.
 //
 // The content is `PID START [guard=ID] [boot=ID]`. Earlier versions write and read only the first two fields. START is
-// the kernel's start time of the process on Linux, `@` and wall-clock milliseconds elsewhere, or `-` in the oldest
-// locks.
+// the process's start time:
+// - on Linux, in clock ticks since boot;
+// - elsewhere, `@` followed by wall-clock milliseconds;
+// - in the oldest locks, `-` for unknown.
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
@@ -11,8 +13,8 @@ import type { GuardFileLocks } from './lock-guard.ts';
 import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './process-table.ts';
 
 /**
- * A process that started more than this long after the start time stored in the lock file is not the lock's holder. The
- * tolerance is needed because `ps` reports whole seconds.
+ * The tolerance for comparing a process's start time with the one in a lock file. It is needed because `ps` reports
+ * whole seconds.
  */
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
@@ -79,7 +81,7 @@ function hasStartedLater(pid: number, start: string, path: string, checks: LockH
   const writtenMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (writtenMs < Date.now() - uptime() * 1000) return true;
   if (startNowMs === null || startNowMs <= writtenMs + startToleranceMs) return false;
-  // A wall clock change can make the real holder appear to have started after its lock was written. Therefore, always
-  // treat a Highwater process with this pid as the holder.
+  // The process seems to have started after the lock was written, but a wall clock change could cause that too. To be
+  // safe, treat it as the holder if it is a Highwater process.
   return !/highwater/i.test(lookUpProcess(pid)?.commandLine ?? '');
 }

@@ -1,7 +1,8 @@
 // Runs steps one at a time and drains all microtasks between them. The simulation's scheduler is built on this.
 
 /**
- * The number of immediates queued per event-loop iteration. An iteration costs more than a step, so steps are batched.
+ * The number of immediates queued per event-loop iteration. Steps are batched, because the overhead of an iteration is
+ * higher than the cost of a step.
  */
 const stepsPerIteration = 64;
 

@@ -5,7 +5,7 @@ import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { systemErrorCode } from './disk-errors.ts';
 
-/** Returns the first directory that it created, or null if all of them existed. Throws Node's system errors. */
+/** Returns the outermost directory that was created, or null if all of them existed. Throws Node's system errors. */
 export function makeDirectories(path: string, mode = 0o777): string | null {
   try {
     return makeOne(path, mode);

@@ -1,6 +1,6 @@
 // The real clock. A Node timer may fire up to a millisecond early relative to the monotonic clock. An action must never
-// run before its deadline, so a timer that fires early is set again. Timers of 50 ms or more are set a millisecond late
-// so that they need no second attempt. That delay is imperceptible and cuts an idle broker's wake-ups by a quarter.
+// run before its deadline, so a timer that fires early is set again. Timers of 50 ms or more get an extra millisecond
+// to avoid that second wake-up, which cuts an idle broker's wake-ups by a quarter.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../runtime.ts';
@@ -10,8 +10,8 @@ const timeoutMsMax = 0x7fffffff;
 const longFromMs = 50;
 
 /**
- * The number of samples taken to calibrate the clock's origin. The highest sample is used, because a sample is too low
- * if the process is descheduled between its two clock readings.
+ * How many times `sampleOriginMs` is called. The highest result is used, because a result is too low if the process is
+ * descheduled between the two clock readings.
  */
 const originSamples = 5;
 

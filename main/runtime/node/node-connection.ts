@@ -1,5 +1,5 @@
-// A Connection over a TCP socket. Data is read into a reused buffer, which costs 0.23 CPU seconds per GB, compared with
-// 0.47 when the stream allocates a buffer per event.
+// A Connection over a TCP socket. Reading into a reused buffer costs 0.23 CPU seconds per GB, compared with 0.47 for
+// Node's stream API, which allocates a buffer per read.
 
 import type { Socket } from 'node:net';
 import type { Connection } from '../runtime.ts';
@@ -9,8 +9,8 @@ import { NetworkError } from '../runtime.ts';
 export const writeBufferBytesMax = 64 * 1024;
 
 /**
- * TCP keep-alive probes start after this idle time. They detect a peer that has vanished, and keep NAT gateways and
- * load balancers from silently dropping the connection, which Azure's do after four minutes.
+ * TCP keep-alive probes start after this idle time. They detect a peer that has vanished. They also keep NAT gateways
+ * and load balancers from silently dropping an idle connection, as Azure does after four minutes.
  */
 const keepAliveIdleMs = 30_000;
 
@@ -25,7 +25,6 @@ export class NodeConnection implements Connection {
   #isClosed = false;
   #isDrainAwaited = false;
 
-  /** `toNetworkError` converts a socket error into a NetworkError. */
   constructor(socket: Socket, toNetworkError: (error: Error) => NetworkError = connectionLostError) {
     this.#socket = socket;
     // Private (Unix domain) sockets have no remote address, and their peer is always local.

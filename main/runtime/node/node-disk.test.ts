@@ -45,8 +45,8 @@ describe.skipIf(process.platform === 'win32')('file permissions', () => {
 });
 
 /**
- * Windows cannot rename a directory that contains an open file, and a pending sync keeps a file open after its owner
- * has released it.
+ * Tests the Windows behavior on Linux. Windows cannot rename a directory that contains an open file, so the rename must
+ * first close the files that have a pending sync.
  */
 it.skipIf(process.platform !== 'linux')(
   'renames a directory without waiting for pending syncs of its files',
@@ -75,7 +75,7 @@ function linkOf(path: string): string {
 }
 
 describe('files', () => {
-  it('a file stores data at the given positions, and fails once it is closed', async () => {
+  it('a file stores data at the given positions, and rejects operations once it is closed', async () => {
     const path = join(directory, 'f');
     const file = disk.open(path, 'create');
     file.write(Buffer.from('hello'), 0);
@@ -140,12 +140,9 @@ describe('directories', () => {
     expect(readdirSync(directory)).toEqual(['f']);
   });
 
-  it.skipIf(process.platform !== 'linux')(
-    'a directory cannot be created under a parent that allows no children',
-    () => {
-      expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
-    },
-  );
+  it.skipIf(process.platform !== 'linux')('creating a directory under /proc fails instead of looping', () => {
+    expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
+  });
 
   it('a directory cannot be created in place of a file or below one', () => {
     writeFileSync(join(directory, 'f'), '');
@@ -153,7 +150,7 @@ describe('directories', () => {
     expect(() => disk.makeDirectory(join(directory, 'f/below'))).toThrow(DiskError);
   });
 
-  it('modification times can be set, and volume sizes read', () => {
+  it("sets a file's modification time, and reports the size of a volume", () => {
     const path = join(directory, 'f');
     // Write real data, so that the volume's usable size is below its total size even on an otherwise empty in-memory
     // volume.
@@ -221,7 +218,7 @@ describe('lock', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('the power-loss marker file', () => {
-  it('a marker file is valid until the machine reboots, but a copy of the file is invalid', () => {
+  it('a marker file written during this boot is valid, but a copy of it is not', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);

@@ -1,4 +1,4 @@
-// The real disk, mostly through synchronous calls. Every failure becomes a DiskError that names the path and the
+// The real disk, mostly through synchronous calls. System errors are converted to DiskErrors that name the path and the
 // operation.
 
 import {
@@ -106,7 +106,10 @@ function remove(path: string): void {
   else unlinkSync(path);
 }
 
-/** Removes a tree asynchronously. On Windows, a file that stays in use fails with 'busy', and can be removed later. */
+/**
+ * Removes a directory tree asynchronously. On Windows, rejects with a 'busy' DiskError if a file stays in use, so that
+ * the caller can try again later.
+ */
 async function discard(path: string, isWindows: boolean): Promise<void> {
   try {
     await rm(path, { recursive: true, force: true, ...fileInUseRetries });
@@ -117,8 +120,8 @@ async function discard(path: string, isWindows: boolean): Promise<void> {
 }
 
 /**
- * Syncs a directory's entries. Does nothing on Windows, which cannot open a directory and journals file creations,
- * renames and removals itself.
+ * Syncs a directory's entries. Does nothing on Windows, which cannot open a directory and makes directory changes
+ * durable through its journal.
  */
 function syncDirectory(path: string): void {
   if (process.platform === 'win32') return;

@@ -20,8 +20,8 @@ import { noteCompletedSync } from './sync-progress.ts';
 const chunkCountMax = 1024;
 
 /**
- * Tracks the files that have a sync in progress. Such a file stays open even after its owner has released it, and
- * Windows cannot rename a directory that contains an open file.
+ * Tracks the files that have a sync in progress. A pending sync keeps its file open, and Windows cannot rename a
+ * directory that contains an open file.
  */
 export class PendingSyncTracker {
   readonly #files = new Set<NodeFile>();

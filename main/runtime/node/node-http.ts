@@ -1,6 +1,6 @@
-// Sends HTTP requests to user-configured endpoints, such as a token endpoint or a schema registry. It never follows
-// redirects, and never contacts a cloud metadata service, even through a DNS alias. It uses the proxy that the
-// environment names.
+// Sends HTTP requests to user-configured endpoints, such as a token endpoint or a schema registry. The client does not
+// follow redirects, and refuses the addresses of cloud metadata services, even behind a DNS alias. It uses the proxy
+// given by the environment variables.
 
 import { lookup as resolve } from 'node:dns';
 import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
@@ -113,9 +113,8 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 }
 
 /**
- * Sends the request once. Resolves to null if the request failed because the server had just closed a reused keep-alive
- * connection, in which case the caller retries. A request on a new connection never resolves to null, so the number of
- * retries is bounded.
+ * Sends the request once. Resolves to null if the server had just closed a reused keep-alive connection, and the caller
+ * then retries. The retries end once the pool has to open a new connection.
  */
 function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse | null> {
   const { url, method, timeoutMs, bytesMax, body, connections } = request;
