@@ -1,5 +1,5 @@
-// Compares two clusters' responses to the same requests, field by field. The order of array entries is ignored, because
-// Kafka often takes it from a hash table.
+// Compares two clusters' responses to the same requests, field by field. In arrays of objects the order is ignored,
+// because Kafka often takes it from a hash table.
 
 import type { RecordedStep } from './side.ts';
 
@@ -24,7 +24,8 @@ export function compareResponses(
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
     const theirs = known.get(step);
-    // The types differ when only one of the two clusters sent a response.
+    // A missing response is recorded as a string, such as "closed". The types therefore differ if only one cluster
+    // responded.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
     return differentLeaves(at, leavesOf(answer), leavesOf(theirs));
   });
@@ -73,7 +74,8 @@ function collect(value: unknown, path: string, leaves: Map<string, string>): voi
 }
 
 /**
- * Returns a key that identifies an array entry: usually its first string or number field that is not an error field.
+ * Returns the key by which an array entry is matched with its counterpart in the other cluster's response. The key is
+ * usually the entry's first string or number field, not counting error fields.
  */
 function nameOf(row: unknown): string | null {
   if ('acls' in (row as object)) return JSON.stringify({ ...(row as object), acls: undefined });

@@ -1,6 +1,8 @@
-// Normalizes a response so that two clusters can be compared. It keeps only the fields of the response's version, names
-// error codes, summarizes record batches by their headers, and replaces random, time-dependent and machine-dependent
-// values with placeholders.
+// Normalizes a response so that two clusters can be compared:
+// - Fields that the response's version lacks are dropped.
+// - Error codes are replaced with their names.
+// - Record batches are summarized by their headers.
+// - Values that depend on chance, time or the machine are replaced with placeholders.
 
 import type { NodeAddress } from '../../benchmarks/clusters/cluster.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -20,8 +22,8 @@ const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);
 
 /**
- * The fields whose values the server generates, and which therefore differ between clusters. A `producerId` of 0 also
- * counts as a generated value.
+ * Fields that hold server-generated ids, which differ between clusters. Their positive values are replaced with
+ * placeholders.
  */
 const generatedFields: ReadonlySet<string> = new Set(['producerId', 'sessionId', 'subscriptionId']);
 
@@ -63,8 +65,8 @@ export class ResponseNormalizer {
   }
 
   /**
-   * Assigns placeholders to the random values in `text` before they appear in a response, so that their numbering does
-   * not depend on the order of responses.
+   * Assigns placeholders to the random ids in `text` in advance. Placeholders are numbered, and this keeps their
+   * numbers independent of the order in which responses mention the ids.
    */
   registerId(text: string): void {
     if (/^[\w-]{22}$/.test(text)) this.alias('id', text);

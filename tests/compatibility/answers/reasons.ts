@@ -41,7 +41,8 @@ const reasons: readonly Reason[] = [
   },
   { at: /an empty password \(AlterUserScram/, because: notValidated },
   { at: /an operation nobody knows \(Incremental/, because: kafkaFails },
-  // The following patterns match generated requests, whose step names contain the request body.
+  // The patterns from here on are for randomly generated requests. The step name of such a request contains its body as
+  // JSON.
   { at: /"records":null.*\(Produce/, because: kafkaFails },
   { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: kafkaFails },
   { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: kafkaFails },

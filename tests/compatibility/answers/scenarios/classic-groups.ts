@@ -186,7 +186,7 @@ const instances: RequestScenario = {
   },
 };
 
-/** A scenario that records the responses which each of two group members receives during a rebalance. */
+/** Records the responses that two group members receive during a rebalance. */
 const rebalance: RequestScenario = {
   name: 'Classic groups: two members',
   async run(side) {

@@ -14,8 +14,11 @@ import { createStableGroup } from './classic-groups.ts';
 import { buildSmallBatch } from './records.ts';
 
 /**
- * APIs that are not generated, because they would change the cluster for later requests, have time-dependent responses,
- * make Kafka close the connection on random input, or are used only between brokers.
+ * APIs for which no random requests are generated. Each has one of these problems:
+ * - It changes the cluster for later requests.
+ * - Its response depends on time.
+ * - Kafka closes the connection on random input.
+ * - It is used only between brokers.
  */
 const left: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
@@ -51,12 +54,12 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
       await initializeCoordinators(side, topicId);
       for (let index = 0; index < count; index++) {
         const { api, versions } = pickRandom(random, asked);
-        // Metadata before version 4 always auto-creates topics, and the clusters would finish creating them at
-        // different times.
+        // Start Metadata at version 4. Earlier versions auto-create topics, and the two clusters would finish creating
+        // them at different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
-        // The topic id differs between the two clusters, so it is passed in as a known value and must not influence the
-        // random choices.
+        // Realistic values for the generator to pick from. The topic id differs between the two clusters, so it must
+        // not be part of the random seed.
         const words: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
@@ -72,8 +75,8 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
 }
 
 /**
- * Triggers the lazy creation of coordinators and producer ids and waits for it, so that its timing cannot affect
- * responses.
+ * Makes the cluster create its coordinators and its first block of producer ids now. Both are created on first use, and
+ * that delay would otherwise make responses depend on timing.
  */
 async function initializeCoordinators(side: ScenarioClient, topicId: string): Promise<void> {
   await side.coordinator('some transaction', 1);
@@ -83,7 +86,7 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
     const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
-  // Assign the topic ids' placeholders in topic name order, so that they do not depend on the order in any response.
+  // Number the placeholders of the topic ids by topic name, so that both clusters number them alike.
   const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.registerId(id);
@@ -125,8 +128,8 @@ function nameOf(row: unknown): unknown {
 function isHollow(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
-  // Drop share group offset entries with a negative partition index, for which Kafka creates the share group and then
-  // fails.
+  // Drop a share group offset entry with a negative partition index. Kafka creates the share group before it rejects
+  // such an entry.
   if (startOffset !== undefined && Number(partitionIndex) < 0) return true;
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }

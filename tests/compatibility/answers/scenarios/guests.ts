@@ -256,7 +256,7 @@ async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: r
   await side.ask(`${groupId}: shared offsets deleted`, deleteShareGroupOffsetsApi, 0, { groupId, topics: deleted });
 }
 
-/** Sends requests that combine a group which the guest user may read with topics which that user may not read. */
+/** Sends requests for groups that the guest user may read. The requests name topics that the guest may not read. */
 async function ofOpenGroup(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
   await side.askEach('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));

@@ -1,4 +1,5 @@
-// All scenarios in running order. Scenarios that list all topics or groups must run before others create more.
+// All scenarios, in the order in which they run. A scenario that lists all topics or groups must come early, before
+// other scenarios create more of them.
 
 import type { RequestScenario } from '../side.ts';
 import { accessScenarios } from './access.ts';

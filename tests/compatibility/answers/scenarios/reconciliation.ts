@@ -24,10 +24,7 @@ const first = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const second = 'bWVtYmVyLXR3by1mb3ItYQ';
 const third = 'bWVtYmVyLTMtZm9yLWEtZw';
 
-/**
- * The coordinator recomputes assignments at most once per second, so each step of this scenario polls for the state
- * that it needs.
- */
+/** The coordinator recomputes assignments at most once per second, so steps that need a new assignment poll for it. */
 const consumers: RequestScenario = {
   name: 'Consumer groups: several members',
   async run(side) {

@@ -46,8 +46,8 @@ async function end(side: ScenarioClient, producer: TransactionalProducerIdentity
 const records: RequestScenario = {
   name: 'Transactions: what readers see',
   async run(side) {
-    // The records have old timestamps and the markers current ones. A huge segment.ms keeps that gap from rolling a
-    // segment.
+    // Use a huge segment.ms. The records have old timestamps and the transaction markers have current ones, and the
+    // difference would otherwise roll a segment.
     const topicId = await side.createTopic(name, 1, { 'segment.ms': '1000000000000' });
     const first = await initProducer(side, 'seen-first');
     const second = await initProducer(side, 'seen-second');

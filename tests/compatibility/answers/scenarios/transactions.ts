@@ -1,4 +1,4 @@
-// Scenarios that send each transactional request in each transaction state.
+// Scenarios that send transactional requests while the transaction is empty, ongoing, committed, aborted or unknown.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';

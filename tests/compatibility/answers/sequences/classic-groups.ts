@@ -1,6 +1,5 @@
-// A random sequence on a classic group whose dynamic and static members join, leave, restart and time out. After each
-// change the members act like real clients: they rejoin when notified of a rebalance, and the leader distributes
-// assignments.
+// A random sequence of actions on a classic group: dynamic and static members join, leave, restart and time out. After
+// each action the members complete the rebalance as real clients would.
 
 import { describeGroupsApi } from '../../../../main/wire/protocol/messages/describe-groups.ts';
 import { consumerProtocolSubscription } from '../../../../main/wire/protocol/messages/embedded-messages.ts';
@@ -169,7 +168,7 @@ class Group {
     const step = this.#walk.stepName(`${member.name} ${what}`);
     let answer: JoinGroupResponse | null = null;
     const joining = this.#join(member).then((joined) => (answer = joined));
-    // Wait until the join is answered or the group is waiting for the other members.
+    // Wait until the JoinGroup response arrives or the group enters PreparingRebalance.
     await this.#walk.side.until('the group to notice', async () => {
       if (answer !== null) return true;
       return (await this.#described()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
@@ -251,7 +250,8 @@ class Group {
         if (joined?.errorCode !== 0) return `${member.name}: not asked`;
         const { memberId, generationId, groupInstanceId } = member;
         const leads = joined.leader === memberId && !joined.skipAssignment;
-        // Assign each member its own name, so that the result does not depend on the order of the members.
+        // The leader uses each member's name as that member's assignment, so the result does not depend on the order of
+        // the members.
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];

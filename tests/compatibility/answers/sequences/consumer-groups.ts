@@ -1,8 +1,8 @@
-// A random sequence on a KIP-848 group whose dynamic and static members join, leave, leave temporarily and return. They
-// act like real clients: they accept assigned partitions, give up revoked ones and report what they own.
+// A random sequence of actions on a KIP-848 group: dynamic and static members join and leave, and static members also
+// leave temporarily. The members reconcile their assignments as real clients would.
 //
 // Which partitions a member gets depends on hash table order, so only partition counts are compared. The topic's
-// partition count divides evenly among any number of members, which makes the final counts deterministic.
+// partitions divide evenly among up to four members, which makes the final counts deterministic.
 
 import { consumerGroupDescribeApi } from '../../../../main/wire/protocol/messages/consumer-group-describe.ts';
 import {
@@ -27,7 +27,10 @@ type Member = {
 /** A partition count that is divisible by every group size from one to four members. */
 const evenly = 12;
 
-/** Builds a client-generated member id. Its prefix keeps normal-form.ts from replacing it with a placeholder. */
+/**
+ * Builds a member id that starts with "member" in base64. The response normalizer leaves ids with this prefix
+ * unchanged.
+ */
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 
 class Group {
@@ -202,7 +205,7 @@ class Group {
     const step = this.#walk.stepName(`${member.name} ${what}`);
     this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
-      // Drop a fenced member, since a real client would have to join again.
+      // Forget a member whose heartbeat was rejected, since a real client would have to join again.
       if (isFollowed && this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
       return false;
     }

@@ -1,5 +1,6 @@
-// Tests offset expiry for empty groups and for subscribed and unsubscribed topics. Offsets expire either by the
-// retention time in an old client's commit or by the broker's retention, which is one minute here.
+// Tests when committed offsets expire, in groups with and without members, for subscribed and unsubscribed topics. Some
+// commits carry their own retention time, as old clients send it. The others use the broker's offset retention, which
+// is one minute here.
 
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { consumerGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -47,8 +48,8 @@ export const offsetExpirySequence = defineSequence(
         for (const name of [read, unread]) {
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
           const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
-          // Use OffsetCommit version 4, which has a retention time, except for the KIP-848 group, whose members need
-          // version 9.
+          // Use OffsetCommit version 4, the last one with a retention time. Only the KIP-848 group uses version 9,
+          // which its members require.
           await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),

@@ -30,7 +30,7 @@ import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const hourMs = 3_600_000;
 
-/** The values to try for each topic config. The first value in each list is the one that the config is reset to. */
+/** The values to try for each topic config. A config is reset to the first value in its list. */
 const settings: Readonly<Record<string, readonly string[]>> = {
   'max.message.bytes': ['1048588', '200', '100'],
   'message.timestamp.type': ['CreateTime', 'LogAppendTime'],
@@ -42,7 +42,10 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   'segment.bytes': ['1073741824', '1048576'],
 };
 
-/** Whether changing this config can cause most writes to be rejected. Such a config is always reset after one write. */
+/**
+ * Whether a new value for this config can make the broker reject most writes. The sequence resets such a config after
+ * one write.
+ */
 const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
@@ -154,8 +157,7 @@ class Log {
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
-    // An offset of -1 deletes all records up to the high watermark, which is the same in both clusters, including the
-    // offsets of transaction markers.
+    // An offset of -1 deletes all records up to the high watermark.
     const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
     await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
@@ -222,8 +224,8 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Give the last records timestamps after the current time. Transaction markers carry the current time, so a segment
-    // that starts with a marker rolls only for a record with a later timestamp.
+    // Give the last records future timestamps to force a segment roll. A segment may start with a transaction marker,
+    // which carries the current time, and only a later timestamp rolls that segment.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;

@@ -1,5 +1,5 @@
-// A random sequence that changes quotas while a client produces and fetches. It compares which quota applies, by
-// whether the client is throttled.
+// A random sequence that changes quotas while a client produces and fetches. It records whether each request is
+// throttled, which reveals the quota that applies.
 
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import { describeClientQuotasApi } from '../../../../main/wire/protocol/messages/describe-client-quotas.ts';
@@ -11,7 +11,10 @@ import { defineSequence } from './walk.ts';
 
 type Entity = readonly (readonly [entityType: string, entityName: string | null])[];
 
-/** Quota entities from most to least specific. The client is User:ANONYMOUS with client id `raw`. */
+/**
+ * The quota entities that match the test client (User:ANONYMOUS, client id `raw`), from most to least specific. The
+ * last entry is another user, whose quota must have no effect.
+ */
 const entities: readonly Entity[] = [
   [
     ['user', 'ANONYMOUS'],

@@ -15,7 +15,8 @@ const all = 0;
 const committedOnly = 1;
 
 /**
- * Saves the log's contents, its start and end offsets, and its read_committed view as the results of scenario steps.
+ * Records the log's contents, its start and end offsets, and its read_committed view as the result of one scenario
+ * step.
  */
 export async function recordLogContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
   const everything = await read(side, place, all);
@@ -63,8 +64,8 @@ async function read(side: ScenarioClient, { name, topicId, partition = 0 }: Part
       ({ lastOffset }) => lastOffset >= fetchOffset,
     );
     for (const batch of batches) lines.push(...describeBatch(batch));
-    // Compare only the aborted transactions that start before the end of the fetched records. A consumer needs no
-    // others.
+    // Ignore aborted transactions that start after the fetched records. Kafka may list them, but a consumer does not
+    // need them yet.
     const end = batches.at(-1)?.nextOffset ?? fetchOffset;
     for (const { firstOffset } of found?.abortedTransactions ?? []) if (firstOffset < end) aborted.add(firstOffset);
     if (batches.length === 0) {

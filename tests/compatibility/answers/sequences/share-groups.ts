@@ -1,5 +1,5 @@
-// A random sequence in which two share group members acquire records from one partition and accept, release, reject or
-// renew them, let locks expire, and start new sessions. Meanwhile records are written and deleted.
+// A random sequence of actions by two share group members on one partition. The members acquire and acknowledge
+// records, let locks expire and start new sessions. Meanwhile records are written and deleted.
 
 import { deleteRecordsApi } from '../../../../main/wire/protocol/messages/delete-records.ts';
 import { describeShareGroupOffsetsApi } from '../../../../main/wire/protocol/messages/describe-share-group-offsets.ts';
@@ -72,8 +72,8 @@ class Group {
   async fetch(): Promise<void> {
     const member = this.#walk.pick(this.#members);
     const records = this.#walk.pick([1, 2, 4, 10]);
-    // Use only the Accept type for acknowledgements sent inside a ShareFetch. A record that is released in a ShareFetch
-    // may or may not be redelivered in the same response.
+    // Only accept records in a ShareFetch, never release them. A released record may or may not be redelivered in the
+    // same response, so the result would not be deterministic.
     const rows = this.#walk.chance(1, 3) ? this.#some(member, [accept]) : [];
     await this.#fetch(member, records, rows, this.#walk.stepName(`${member.name} takes ${records}${told(rows)}`));
   }
@@ -89,7 +89,7 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Mode 0 acquires whole batches. Mode 1, used for some seeds, acquires no more than `maxRecords`.
+      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. Seeds that end in 1 use mode 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0
@@ -186,7 +186,7 @@ class Group {
     });
     member.session = 0;
     member.held = [];
-    // Wait briefly, because the broker responds to the session's closing before it releases the session's records.
+    // The broker responds before it has released the closed session's records, so wait briefly.
     await pause(200);
     return true;
   }

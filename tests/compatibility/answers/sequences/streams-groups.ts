@@ -1,5 +1,5 @@
-// A random sequence on a streams group (KIP-1071). Members with two subtopologies join, accept and give up tasks, and
-// leave. Which tasks a member gets depends on hash table order, so only task counts are compared.
+// A random sequence of actions on a streams group (KIP-1071) with two subtopologies: members join, reconcile their
+// tasks and leave. Which tasks a member gets depends on hash table order, so only task counts are compared.
 
 import { errorName } from '../../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../../main/wire/protocol/messages/incremental-alter-configs.ts';
