@@ -24,7 +24,7 @@ export function compareResponses(
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
     const theirs = known.get(step);
-    // A missing response is recorded as a string, such as "closed". The types therefore differ if only one cluster
+    // A missing response is recorded as a string, such as "no answer". The types therefore differ if only one cluster
     // responded.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
     return differentLeaves(at, leavesOf(answer), leavesOf(theirs));

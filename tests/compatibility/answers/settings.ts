@@ -1,5 +1,5 @@
-// The cluster setups that scenarios run on: one node, three nodes, one node with SASL users, one with short timeouts,
-// and one with short offset retention. Highwater and Kafka get the same configs.
+// The cluster setups that scenarios run on, such as three nodes or one node with short timeouts. Highwater and Kafka
+// get the same configs.
 
 import type { ClusterOptions } from '../../benchmarks/clusters/cluster.ts';
 
@@ -51,7 +51,7 @@ export const buildClusterOptions = (place: ClusterSetup): ClusterOptions => ({
     'share.coordinator.state.topic.num.partitions': '1',
     'share.coordinator.state.topic.replication.factor': '1',
     'share.coordinator.state.topic.min.isr': '1',
-    // Scenarios write timestamps that are years old, which retention would otherwise delete.
+    // Disable retention. Scenarios write records with timestamps that are years old, and retention would delete them.
     'log.retention.ms': '-1',
     'group.initial.rebalance.delay.ms': '0',
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',

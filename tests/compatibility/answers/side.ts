@@ -27,8 +27,8 @@ export type RequestScenario = {
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
   /**
-   * The user that sends the recorded requests, by default the super user. Setup requests are always sent by the super
-   * user.
+   * The user that sends the requests of `ask` and `askEach`. Defaults to the super user. It does not apply to
+   * unrecorded setup requests.
    */
   readonly asker?: 'guest';
   run(side: ScenarioClient): Promise<void>;
@@ -91,7 +91,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Sends a request in every version that Kafka supports and records each response. Resolves with the last response.
+   * Sends a request once in each stable API version, and records each response. `from` and `to` limit the versions.
+   * Resolves with the last response.
    */
   async askEach<Q, P>(
     step: string,
@@ -155,8 +156,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Assigns a placeholder to a random id now, so that the id gets the same placeholder for both clusters, whichever
-   * response contains it first.
+   * Assigns a numbered placeholder to a random id right away. The number then does not depend on which response
+   * mentions the id first.
    */
   registerId(text: string): string {
     this.#form.registerId(text);
@@ -214,8 +215,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Finds the coordinator of a group (key type 0), transactional id (1) or share partition (2). It may still be
-   * loading.
+   * Returns the node id of the coordinator for a key. The key is a group id (`keyType` 0), a transactional id (1) or a
+   * share partition (2). The coordinator may still be loading its state.
    */
   async coordinator(key: string, keyType = 0): Promise<number> {
     return this.until(`a coordinator of ${key}`, async () => {

@@ -1,6 +1,5 @@
-// Fills a Highwater or Kafka cluster with data before its directories are opened by the other implementation. The data
-// covers every codec, producer state, a compacted topic, LogAppendTime timestamps, deleted records, a deleted topic,
-// configs, group offsets and transactions.
+// Writes test data to a Highwater or Kafka cluster, for the other implementation to open later. The data covers every
+// compression codec, producer state, compaction, LogAppendTime, deletions, configs, group offsets and transactions.
 
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';
@@ -21,14 +20,17 @@ export const consumerGroupId = 'billing';
 /** The log start offset of partition 2 of the topic `plain` after its oldest records are deleted. */
 export const trimmedStartOffset = 30;
 
-/** The state of an idempotent producer, which is carried over from one cluster to the next. */
+/**
+ * The client-side state of an idempotent producer. The test keeps using it after the other implementation has taken
+ * over the data directories.
+ */
 export type IdempotentProducerState = {
   readonly id: number;
   readonly epoch: number;
   readonly nextSequence: Map<string, number>;
   /**
-   * Base timestamp of the producer's records. It must be recent, because brokers expire producers by record time
-   * (producer.id.expiration.ms).
+   * The base timestamp of the producer's records. It must be recent: a broker forgets a producer whose last record is
+   * older than producer.id.expiration.ms.
    */
   readonly startedMs: number;
 };
@@ -119,7 +121,7 @@ async function send(
   sequence: number,
   codec: CompressionType,
 ): Promise<number> {
-  // The contents depend only on the sequence number, so that a resent batch has the same records.
+  // Derive the values and timestamps from the sequence number, so that a resent batch repeats them.
   const records = Array.from({ length: recordsPerBatch }, (_, index) => ({
     key: Buffer.from(`key-${index}`),
     value: Buffer.from(`${topic}-${partition}-${sequence + index}-${'x'.repeat(index)}`),
@@ -138,7 +140,8 @@ async function send(
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
-    // Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER: throwing would retry the request, and that error is final.
+    // Throwing here makes `toLeader` retry the request. OUT_OF_ORDER_SEQUENCE_NUMBER is not retriable, so it is thrown
+    // further down instead.
     if (errorCode !== outOfOrderSequence) throwOnError('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);

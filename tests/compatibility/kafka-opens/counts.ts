@@ -3,7 +3,7 @@
 import type { ClusterState } from './facts.ts';
 
 export type RecordCountComparison = {
-  /** Names which of Highwater and Kafka wrote the directories and which opened them. */
+  /** Describes the handover, for example "Highwater stopped, Kafka opens". */
   readonly label: string;
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };
@@ -17,12 +17,16 @@ function held({ topics }: ClusterState, name: string): string {
   const partitions = topics[name]?.partitions;
   if (partitions === undefined) return 'not there';
   const ends = partitions.reduce((sum, { endOffset }) => sum + endOffset, 0);
-  // Only end offsets are known for a topic that the cleaner may compact at any time.
+  // The records of a compacted topic are not counted, because the cleaner may remove some at any time. Report the sum
+  // of its end offsets instead.
   if (partitions.some(({ records }) => records === null)) return `up to offset ${ends}`;
   return String(partitions.reduce((sum, { records }) => sum + (records ?? 0), 0));
 }
 
-/** Formats a table with one row per topic and one `before → after` column per handover. */
+/**
+ * Formats a Markdown table of record counts, with one row per topic. Each column shows `before → after` for one
+ * handover between Highwater and Kafka.
+ */
 export function formatRecordCountTable(handovers: readonly RecordCountComparison[]): string[] {
   const names = [...new Set(handovers.flatMap(({ topics }) => topics.map(({ name }) => name)))].sort();
   const cells = names.map((name) => [

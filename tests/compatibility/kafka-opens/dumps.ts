@@ -1,4 +1,5 @@
-// Runs Kafka's DumpLogSegments on every file of a log directory and collects the problems that it reports.
+// Runs Kafka's DumpLogSegments on the segments, indexes and snapshots in a log directory, and collects the problems
+// that it reports.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +14,10 @@ const zeros = ' (zeros kept ahead)';
 export type DumpLogResult = { readonly files: number; readonly complaints: readonly string[] };
 
 /**
- * Runs DumpLogSegments on a node's log directory. Pass `isKilled` for a node that was killed, to ignore complaints
- * about the preallocated zeros at the end of its indexes. The tool mistakes those zeros for entries, in Kafka's files
- * as well as Highwater's.
+ * Runs DumpLogSegments on a node's log directory.
+ *
+ * A killed node leaves preallocated zeros at the end of its indexes, and the tool mistakes them for entries. The same
+ * happens with Kafka's own files. Pass `isKilled` to ignore those complaints.
  */
 export async function runDumpLogSegments(
   jars: string,

@@ -1,9 +1,9 @@
 // Tests dynamic voters (kraft.version 1, KIP-853) in a quorum that mixes Highwater and Kafka nodes:
 // 1. The Highwater cluster upgrades kraft.version, and a Kafka node replaces one of its nodes.
-// 2. AddRaftVoter makes the Kafka node a voter. The other voters are removed, so that it leads alone.
+// 2. The Kafka node becomes a voter. The Highwater voters are removed, so the Kafka node leads alone.
 // 3. The Highwater nodes become voters again, and the Kafka node is removed while it is the leader.
 // 4. The Kafka node restarts with auto-join enabled and becomes a voter by itself.
-// 5. The original Highwater node replaces it, and the topics must have survived all these changes.
+// 5. The original Highwater node replaces the Kafka node. The topics must have survived all these changes.
 
 import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-voter.ts';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';

@@ -10,9 +10,11 @@ export function hasMetadataShell(jars: string): boolean {
 }
 
 /**
- * Opens each of a node's metadata log segments and snapshots in the shell, and returns the number of files opened and
- * the problems found. `topics` lists all of the cluster's topics, including internal ones. Only the segment that starts
- * at offset 0 must contain all of them, because a snapshot lacks the topics created after it.
+ * Opens each metadata log segment and snapshot of a node in Kafka's metadata shell. Returns the number of files opened
+ * and the problems found.
+ *
+ * `topics` lists all topics of the cluster, including internal ones. The shell must find them all in the segment that
+ * starts at offset 0. Other files may lack some, since a snapshot can predate a topic.
  */
 export async function checkWithMetadataShell(
   jars: string,

@@ -43,8 +43,8 @@ export class MixedCluster {
   }
 
   /**
-   * Stops a node cleanly, runs `meanwhile`, and restarts the node on the same directory with the implementation `to`
-   * (Highwater or Kafka). Then waits until the cluster is in sync.
+   * Restarts a node as Highwater or as Kafka, as given by `to`, on the same directory. The node is stopped cleanly, and
+   * `meanwhile` runs while it is down. Resolves when all replicas are in sync again.
    */
   async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);

@@ -1,6 +1,8 @@
-// Kills nodes of a mixed cluster, first with one and then with two Kafka nodes out of three. While idempotent producers
-// write with acks=all, each node is killed once and the active controller twice more. No acknowledged record may be
-// lost, duplicated or moved, and the Highwater and Kafka replicas must end up byte-identical.
+// Kills the nodes of a three-node cluster that mixes Highwater and Kafka, while idempotent producers write with
+// acks=all. The test runs first with one Kafka node and then with two.
+//
+// No acknowledged record may be lost, duplicated or moved to another offset. At the end, the replicas of both
+// implementations must hold the same bytes.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -24,7 +26,7 @@ import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const topic = 'under-fire';
 const partitions = [0, 1, 2];
-/** Batches that each partition must acknowledge while a node is down, before the node is restarted. */
+/** A killed node is restarted only after this many batches have been written to each partition without it. */
 const batchesPerKill = 5;
 
 export async function runMixedClusterFailoverStage({ jars, directory, say }: StageContext): Promise<string[]> {
@@ -51,8 +53,8 @@ export async function runMixedClusterFailoverStage({ jars, directory, say }: Sta
       say(`${nodeIds.map((id) => `${id}: ${cluster.product(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
-      // Kill the active controller twice. The successor of the first one usually runs the other implementation, so both
-      // a Highwater and a Kafka controller get killed.
+      // Kill the active controller and then its successor. This makes it likelier that both a Highwater and a Kafka
+      // controller get killed.
       await kill(await controllerOf(wire), 'the active controller');
       await kill(await controllerOf(wire), 'the active controller');
       await Promise.all(writers.map((writer) => writer.end()));

@@ -17,10 +17,7 @@ export function runRollingNodeSwapStage(setting: StageContext): Promise<string[]
   return exchanged(setting, nodeIds, []);
 }
 
-/**
- * Swaps Highwater and Kafka nodes like `runRollingNodeSwapStage`, but with nodes that authenticate to each other over
- * TLS and SASL.
- */
+/** Runs the rolling swap between Highwater and Kafka on two of the three nodes, with TLS and SASL between the nodes. */
 export function runSecuredRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }

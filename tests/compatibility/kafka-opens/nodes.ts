@@ -10,7 +10,7 @@ import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
 /**
- * The shutdown timeout is long, because three Kafka nodes that stop at once each wait for a controller that has already
+ * The shutdown timeout is long. When three Kafka nodes stop at once, each one waits for a controller that has already
  * stopped.
  */
 const endTimeoutMs = 240_000;
@@ -199,7 +199,10 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   );
 }
 
-/** Returns `--port` arguments for which the broker ports and the controller ports, 100 higher, are all free. */
+/**
+ * Returns the `--port` arguments for a three-node cluster whose ports are all free. Each node needs a broker port, and
+ * a controller port that is 100 higher.
+ */
 export async function findFreePortArguments(): Promise<string[]> {
   const first = await pollUntil('six ports in a row and a hundred above', 10_000, async () => {
     const [port = 0] = await findFreePorts(1);

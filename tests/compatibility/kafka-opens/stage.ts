@@ -7,8 +7,8 @@ export type StageContext = {
   readonly directory: string;
   say(text: string): void;
   /**
-   * Saves, for the report, the cluster state before and after one implementation takes over the other's data
-   * directories.
+   * Call this after Kafka has taken over Highwater's data directories, or the reverse. It saves the record counts of
+   * both states for the report.
    */
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };

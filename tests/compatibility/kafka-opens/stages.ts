@@ -82,8 +82,8 @@ export const interoperabilityStages: readonly InteroperabilityStage[] = [
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
- * Renames the partition directory `stamped-0` to `stamped-00`. On case-insensitive file systems (Windows, macOS),
- * Highwater uses the longer name when a topic `STAMPED` already occupies `STAMPED-0`.
+ * Renames the partition directory `stamped-0` to `stamped-00`. This simulates a case-insensitive file system (Windows,
+ * macOS) on which a topic `STAMPED` already exists. Highwater then pads the partition number to avoid the clash.
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));
@@ -155,7 +155,7 @@ async function readByTools(
   return problems;
 }
 
-/** Lists the cluster's topics, including the internal topics that were created while the test data was written. */
+/** Lists the cluster's topics, including the two internal topics that hold group offsets and transaction state. */
 function topicsOf(facts: ClusterState): string[] {
   return [...Object.keys(facts.topics), '__consumer_offsets', '__transaction_state'];
 }

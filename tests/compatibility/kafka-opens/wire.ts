@@ -11,7 +11,7 @@ const answerTimeoutMs = 10_000;
 const patienceMs = 90_000;
 const pauseMs = 150;
 
-/** An error code in a response. The caller decides whether to retry. */
+/** Thrown when a response contains an error code. */
 export class ResponseError extends Error {
   readonly errorCode: number;
   constructor(what: string, errorCode: number) {

@@ -1,6 +1,8 @@
-// The Kafka test classes to run: those that use a cluster as clients do. Most get their cluster from @ClusterTest, and
-// the older ones (in `kafka.…`) create brokers from configs. Classes that stop most brokers (ClientRebootstrapTest) are
-// excluded, because in Highwater that also stops the majority of the controllers.
+// The Kafka test classes to run. Only classes that use a cluster through its clients are listed. Most get their cluster
+// from @ClusterTest, while the older ones (package `kafka`) create brokers from configs.
+//
+// Classes that stop most brokers, such as ClientRebootstrapTest, are left out. Every Highwater broker is also a
+// controller, so the cluster would lose its quorum.
 
 export const testClassGroups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
   {

@@ -20,9 +20,8 @@ export type KafkaTestOutcome = {
   /**
    * The status of the test. Besides `passed` and `failed`, it can be:
    * - `differs`: the test fails for a known reason.
-   * - `inside`: the test needs access to Kafka's internal classes.
-   * - `repeated`: the test duplicates another run, differing only in a cluster type that Highwater does not
-   *   distinguish.
+   * - `inside`: the test was skipped because it needs Kafka's internal classes.
+   * - `repeated`: the test was skipped because it already ran with a cluster type that Highwater treats the same.
    */
   readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;

@@ -70,8 +70,8 @@ async function main(): Promise<number> {
       .flatMap((group) => group.classes)
       .filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
-      // Put the shim (replacements for some of Kafka's test classes) first on the class path to test Highwater, and
-      // last to test Kafka itself.
+      // `classes` holds replacements for some of Kafka's test classes, which start Highwater brokers. To test Kafka
+      // itself, put the replacements last on the class path, so that Kafka's own classes win.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runKafkaTestClass(name, classPath, values.tests);
       outcomes.push(...found);
@@ -100,7 +100,10 @@ async function testJars(cache: string): Promise<string> {
   return jars;
 }
 
-/** Compiles the shim (replacements for some of Kafka's test classes) into a new temporary directory. */
+/**
+ * Compiles the classes in `shim/`, which replace some of Kafka's test classes. Returns the temporary directory that
+ * holds the result.
+ */
 async function compileShim(jars: string): Promise<string> {
   await requireJava();
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');

@@ -1,5 +1,5 @@
-// Compares a program's output against Highwater and against Apache Kafka, line by line. A difference without a known
-// reason counts as a Highwater bug.
+// Compares a program's output on a Highwater cluster with its output on an Apache Kafka cluster, line by line. A
+// difference without a known reason counts as a Highwater bug.
 
 import type { ProgramResult } from './program.ts';
 
@@ -15,7 +15,7 @@ export type OutputDifference = {
 
 type Reason = { readonly of: RegExp; readonly because: string };
 
-/** Patterns of lines that are allowed to differ, each with its reason. */
+/** Patterns of output lines that may differ between Highwater and Kafka, each with its reason. */
 const reasons: readonly Reason[] = [];
 
 /** Lists the cases whose output or failure differs between Highwater and Kafka. */
@@ -53,7 +53,10 @@ export function countComparedCases(ours: readonly ProgramResult[], kafkas: reado
   return names(ours).filter((name) => theirs.has(name)).length;
 }
 
-/** Returns the lines that occur only in `a` and only in `b`, counting duplicates. */
+/**
+ * Returns two lists: the lines that only `a` has, and the lines that only `b` has. A repeated line counts once per
+ * occurrence.
+ */
 function apart(a: readonly string[], b: readonly string[]): [string[], string[]] {
   const minus = (from: readonly string[], what: readonly string[]): string[] => {
     const left = [...what];

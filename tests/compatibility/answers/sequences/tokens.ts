@@ -14,8 +14,8 @@ type Token = { readonly name: string; readonly tokenId: string; readonly hmac: B
 
 const briefMs = 2000;
 /**
- * Converts a time to minutes from now, rounded up to an even number so that the result does not depend on machine
- * speed.
+ * Converts a time to minutes from now, rounded up to an even number so that machine speed does not affect the result.
+ * Returns 'over' for a time that has passed or is less than 10 seconds away.
  */
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;
@@ -54,7 +54,7 @@ export const delegationTokenSequence = defineSequence(
       known.push({ name, tokenId: made.tokenId, hmac: made.hmac });
       const times = { expires: fromNow(made.expiryTimestampMs), ends: fromNow(made.maxTimestampMs) };
       side.note(walk.stepName(`${name} for ${maxLifetimeMs} ms`), { errorCode: errorName(made.errorCode), ...times });
-      // The broker learns of a new token shortly after it is created.
+      // The broker learns of a new token with a short delay, so wait until it lists the token.
       await side.until('the token to be known', async () => {
         const told = await side.unrecorded(describeDelegationTokenApi, 3, { owners: null }, as);
         return told.tokens.some(({ tokenId }) => tokenId === made.tokenId) ? true : null;

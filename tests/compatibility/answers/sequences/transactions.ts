@@ -1,5 +1,6 @@
-// A random sequence with several producers for each of three transactional ids. It mixes the old protocol with KIP-890,
-// and includes fenced producers, timed-out transactions and aborts by an administrator.
+// A random sequence of actions by several producers that share three transactional ids. Some producers use the KIP-890
+// protocol and others the older one. The sequence includes fencing, transaction timeouts and aborts by an
+// administrator.
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
@@ -69,7 +70,10 @@ class Producers {
     return producer;
   }
 
-  /** Picks a random producer, usually the newest of its transactional id, since the older ones are fenced. */
+  /**
+   * Picks a random producer. It usually picks the newest producer of a transactional id, because the older ones are
+   * fenced.
+   */
   any(): Producer | undefined {
     const { random } = this.#walk;
     const live = this.#ids.flatMap((id) => this.#producers.filter((each) => each.transactionalId === id).slice(-1));
@@ -169,8 +173,8 @@ class Producers {
   }
 
   /**
-   * Leaves a transaction open until the coordinator aborts it on timeout. The sequence may use the same producer again
-   * afterwards.
+   * Leaves a transaction open until the coordinator aborts it on timeout. The timed-out producer may then try one more
+   * request, before a new producer takes over its transactional id.
    */
   async abandon(): Promise<void> {
     const { side } = this.#walk;
@@ -215,7 +219,7 @@ class Producers {
     }
   }
 
-  /** Retries while the coordinator is loading or is still aborting an earlier transaction of the same id. */
+  /** Retries the request while the coordinator is not ready or responds with CONCURRENT_TRANSACTIONS. */
   #settling<T extends { readonly errorCode: number }>(ask: () => Promise<T>): Promise<T> {
     return this.#walk.side.until('the transaction before to end', async () => {
       const answer = await ask();

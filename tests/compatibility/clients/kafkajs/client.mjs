@@ -54,7 +54,8 @@ async function transact(bootstrap, topic, transactionalId) {
     }
   }
   const open = await write(first, ['zombie']);
-  // The second producer's first transaction calls InitProducerId, which aborts the open transaction.
+  // The second producer calls InitProducerId when it begins its first transaction. That call aborts the first
+  // producer's open transaction.
   const second = await start();
   const transaction = await write(second, ['second']);
   await open.commit().then(

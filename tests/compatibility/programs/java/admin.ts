@@ -4,7 +4,7 @@ import { runJava } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';
 import { expectThat, type ProgramCaseContext, type ProgramTestCase } from '../program.ts';
 
-/** The pattern that each call's output must match. Calls that are not listed must succeed. */
+/** The pattern that each call's output must match. A call without a pattern must succeed, unless it is in `mayFail`. */
 const expected: Readonly<Record<string, RegExp>> = {
   describeCluster: /operations \[.*ALTER.*\]/,
   describeFeatures: /^finalized metadata\.version/m,

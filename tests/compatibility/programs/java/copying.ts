@@ -1,5 +1,6 @@
-// Two programs copy records exactly once (clients/java/Copier.java) while each broker is killed in turn, which hits
-// every leader and coordinator. One of the programs is killed too. No record may be missing or duplicated.
+// Two copies of a Java program (clients/java/Copier.java) copy records exactly once. Meanwhile each broker is killed in
+// turn, so every leader and coordinator fails over. One copy of the program is killed too. No record may be missing or
+// duplicated.
 
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import type { ClusterObserver } from '../../../benchmarks/observer.ts';

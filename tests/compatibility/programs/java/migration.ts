@@ -1,5 +1,5 @@
-// Migrates a consumer group from the classic protocol to KIP-848, back, and forward again by replacing its members,
-// while records are written continuously (group.consumer.migration.policy=bidirectional).
+// Migrates a live consumer group between the classic protocol and KIP-848, in both directions, by replacing its
+// members. Records are written throughout. This relies on group.consumer.migration.policy=bidirectional.
 
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
@@ -77,7 +77,7 @@ class Stream {
 }
 
 class Movers {
-  /** The group's type after each change. */
+  /** One line for each join or leave, with the group's resulting type: classic or consumer. */
   readonly steps: string[] = [];
   readonly #classPath: string;
   readonly #bootstrap: string;

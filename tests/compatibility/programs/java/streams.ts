@@ -1,5 +1,5 @@
-// A Kafka Streams word count with exactly_once_v2 (clients/java/WordCount.java) is killed halfway and restarted. No
-// word may be lost or counted twice, with either group protocol.
+// Kills a Kafka Streams word count (clients/java/WordCount.java) partway through its input, and restarts it. With
+// exactly_once_v2, no word may be lost or counted twice. The test runs with the classic and the streams group protocol.
 
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
