@@ -201,7 +201,10 @@ export type GroupView = {
    * partitions out.
    */
   readonly uncommittedPartitions?: number;
-  /** Null or absent until enough commits have been observed, and while the group's coordinator is unavailable. */
+  /**
+   * Null or absent if the status is unknown: the lag is incomplete, too few commits have been observed, or the group's
+   * coordinator is unavailable.
+   */
   readonly status?: GroupStatus | null;
   /** True if the user is notified when the group stalls or stops. */
   readonly isWatched?: boolean;

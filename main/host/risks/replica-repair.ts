@@ -39,7 +39,7 @@ export class RepairPlanner {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // Suggest no changes if a stopped broker would spoil the plan. With too few live brokers, the plan would settle for
+    // Suggest no changes if they must wait for a stopped broker. With too few live brokers, the plan would settle for
     // fewer replicas and a lower `min.insync.replicas`. A reassignment of an offline partition would never finish.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
