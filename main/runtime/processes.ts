@@ -5,7 +5,7 @@ export type ExitStatus = { readonly code: number | null; readonly signal: string
 
 export type ChildProcess = {
   readonly pid: number;
-  /** Sends one JSON-safe message. Returns false if the channel is closed. */
+  /** Sends one JSON-safe message. Returns false if the channel is closed or has a large backlog. */
   send(message: unknown): boolean;
   onMessage(receive: (message: unknown) => void): void;
   /** Registers an exit callback. It is called exactly once, even if the process has already exited. */

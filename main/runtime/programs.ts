@@ -3,9 +3,9 @@
 
 export type ProgramCommand = {
   readonly command: readonly string[];
-  /** Variables to add to this process's environment. */
+  /** Variables that the program gets in addition to the current environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** The working directory, or null to use this process's. */
+  /** The program's working directory, or null for the current one. */
   readonly directory: string | null;
 };
 
@@ -20,11 +20,14 @@ export type Program = {
   /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
   /**
-   * `receive` is called exactly once, even if the command could not be started. By then, all output has been delivered
-   * and the processes that the program left behind have been killed.
+   * `receive` is called exactly once, even if the command could not be started. It is called after the program's
+   * leftover processes have been killed, and after its output has ended or a short timeout has passed.
    */
   onExit(receive: (exit: ProgramExit) => void): void;
-  /** Signals the program and all of its children. Returns false if it has exited or the platform lacks the signal. */
+  /**
+   * Signals the program and its child processes. Returns false if the program has exited or the platform lacks the
+   * signal.
+   */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
 };
 

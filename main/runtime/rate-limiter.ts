@@ -29,8 +29,8 @@ export class RateLimiter {
   }
 
   /**
-   * Waits for the caller's next slot and resolves to true. Resolves to false instead if a call to `block` has suspended
-   * the limiter until after `deadlineMs`.
+   * Waits until the rate limit lets the caller proceed, and resolves to true. Resolves to false if `block` holds
+   * callers back until after `deadlineMs`.
    */
   async acquire(deadlineMs = Infinity): Promise<boolean> {
     do {
@@ -43,7 +43,10 @@ export class RateLimiter {
     return true;
   }
 
-  /** Holds back all callers, including those that are already waiting. They then resume without a burst. */
+  /**
+   * Holds back all callers for `durationMs`, including those that are already waiting. Afterwards they proceed at the
+   * normal rate, without a burst.
+   */
   block(durationMs: number): void {
     this.#blockedUntilMs = Math.max(this.#blockedUntilMs, this.#clock.monotonicMs() + durationMs);
     this.#nextMs = Math.max(this.#nextMs, this.#blockedUntilMs);

@@ -1,8 +1,8 @@
 // The engine's interface to the machine. All nondeterminism enters through a Runtime, so the same broker code runs as a
 // real process (runtime/node) or as one of many nodes under a virtual clock (runtime/simulated).
 //
-// Disk calls are synchronous. A write to the page cache takes 16 µs, whereas an asynchronous one costs twice the CPU
-// and loses ordering.
+// Disk reads and writes are synchronous. A write to the page cache takes only 16 µs, whereas asynchronous writes cost
+// twice the CPU and can be reordered.
 
 import type { ClientTls, ClientTlsContext, ServerTls, TlsContext, TlsPeer } from './tls.ts';
 
@@ -13,7 +13,10 @@ export type Clock = {
   wallMs(): number;
   /** Fractional milliseconds that never decrease. Use it for deadlines and durations. */
   monotonicMs(): number;
-  /** Runs `action` once `monotonicMs() >= deadlineMs`. It is never called synchronously. */
+  /**
+   * Runs `action` once `monotonicMs() >= deadlineMs`. The action never runs synchronously, even if the deadline has
+   * passed.
+   */
   at(deadlineMs: number, action: () => void): Timer;
   /** Runs `action` after the current event and its microtasks (setImmediate). */
   soon(action: () => void): Timer;
@@ -22,7 +25,7 @@ export type Clock = {
 export type ProcessUsage = {
   readonly residentBytes: number;
   readonly cpuMs: number;
-  /** The longest event-loop iteration in roughly the last 30 seconds. */
+  /** The longest event-loop iteration in the last 30 to 60 seconds. */
   readonly longestTurnMs: number;
 };
 
@@ -93,7 +96,8 @@ export type Disk = {
   /** Returns the sorted names (not paths) of a directory's entries. */
   list(path: string): string[];
   /**
-   * Creates a directory and its parents with mode 0700. Returns the first directory created, or null if all existed.
+   * Creates a directory and its parents with mode 0700. Returns the outermost directory that was created, or null if
+   * all existed.
    */
   makeDirectory(path: string): string | null;
   /** Removes a file or an empty directory. Does nothing if it does not exist. */
@@ -117,14 +121,14 @@ export type Disk = {
   markPower(path: string): void;
   /**
    * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
-   * is intact, synced or not. A write can be incomplete only if its process was killed during that write.
+   * is intact, even if it was never synced.
    */
   hasKeptPower(path: string): boolean;
   /** Total and usable bytes of the volume that holds `path`. */
   volume(path: string): { totalBytes: number; usableBytes: number };
   /**
-   * Acquires the exclusive lock file `path`, taking it over if its holder is dead. Otherwise throws a 'busy' DiskError
-   * that names the holder if it is known.
+   * Acquires the exclusive lock file `path`, taking it over if its holder is dead. If the holder is alive, throws a
+   * 'busy' DiskError that names the holder if it is known.
    */
   lock(path: string): { release(): void };
 };
@@ -150,7 +154,10 @@ export type Connection = {
     onClose(reason: Error | null): void;
     onDrain(): void;
   }): void;
-  /** Queues bytes in order. Returns false if the peer is reading too slowly, in which case wait for `onDrain`. */
+  /**
+   * Queues bytes in order. Returns false if the connection is closed or the peer is reading too slowly. Stop writing
+   * then until `onDrain` is called.
+   */
   write(chunks: readonly Uint8Array[]): boolean;
   /** Bytes that `write` has accepted but the operating system has not yet taken. */
   readonly bufferedBytes: number;

@@ -15,13 +15,12 @@ import { connectSocketPath, listenSocketPath, type PrivateSockets } from './priv
 import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
- * The size of the default read buffer. Larger frames are read into the receiver's own buffer (`roomForNext`), which
- * costs 0.25 to 0.5 CPU seconds per GB instead of 0.6.
+ * The size of the default read buffer. Larger frames are read directly into the receiver's buffer (`roomForNext`). That
+ * costs 0.25 to 0.5 CPU seconds per GB, compared with 0.6 for reading through the default buffer.
  */
 const readBytesMax = 64 * 1024;
 const backlogMax = 511;
 
-/** Supplies the read buffer for each socket. */
 type BufferSource = () => Buffer;
 
 function bufferSource(): BufferSource {
@@ -35,8 +34,8 @@ function bufferSource(): BufferSource {
 type Reading = { readonly buffers: BufferSource; readonly onReceive: () => void };
 
 /**
- * Breaks a dependency cycle: a socket needs its `onread` option when it is created, but the NodeConnection that
- * receives the data needs the socket.
+ * Creates a socket's `onread` option before the NodeConnection that receives its data exists. The connection needs the
+ * socket, so it is attached afterwards with `deliverTo`.
  */
 function receiving(
   buffers: BufferSource,
@@ -62,7 +61,8 @@ function receiving(
 
 export type NodeNetworkOptions = {
   /**
-   * With `stream`, accepted sockets use Node's stream API. It is slower, but does not rely on the private `_handle`.
+   * How accepted sockets are read. `stream` uses Node's stream API. It is slower than the default, `reused-buffer`, but
+   * does not rely on the socket's private `_handle` property.
    */
   readonly receive?: 'reused-buffer' | 'stream';
   readonly privateSockets?: PrivateSockets;
@@ -147,8 +147,9 @@ function listenError(error: Error, { host, port }: { host: string; port: number 
 }
 
 /**
- * Node does not support `onread` for accepted sockets. This moves the handle of an accepted socket, before its first
- * read, to a new socket created with `onread`. If the handle is unavailable, the original socket is used.
+ * Wraps an accepted socket in a Connection that reads into a reused buffer. Node offers the `onread` option for that
+ * only on new sockets, so the accepted socket's handle is moved to a new one. If the handle is unavailable, the
+ * original socket is read as a stream.
  */
 function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): Connection {
   const holder = accepted as unknown as { _handle: object | null };

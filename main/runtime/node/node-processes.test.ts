@@ -49,7 +49,7 @@ describe.each([
     await next();
     expect(child.signal('SIGSTOP')).toBe(true);
     child.send('while it stands still');
-    // Starting and killing another process gives the frozen one ample time to respond.
+    // Start another process as a delay. If the first process were not frozen, it would respond in the meantime.
     const other = processes.spawn({ script, args: [], outputFile: null });
     await listen(other).next();
     other.signal('SIGKILL');

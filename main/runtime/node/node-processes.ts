@@ -1,5 +1,6 @@
-// Real child processes. A broker runs in this same executable (under Electron, with ELECTRON_RUN_AS_NODE), so that it
-// receives signals directly. Its channel is Node's IPC pipe, which closes when the supervisor is gone.
+// Real child processes. A broker is started directly from the current executable (under Electron, with
+// ELECTRON_RUN_AS_NODE), so no wrapper process intercepts its signals. Messages travel over Node's IPC pipe, which
+// closes when the supervisor exits.
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
@@ -12,10 +13,11 @@ import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../proce
 const v8Major = Number.parseInt(process.versions.v8);
 
 /**
- * V8 flags for broker processes. V8 triggers a full garbage collection when Buffer memory exceeds a limit derived from
- * the heap size. A broker has a small heap and many Buffers, so a full collection ran about every 20 MB and took a
- * third of the CPU under load. A larger initial old space raises the limit. Idle memory is unchanged, and a loaded
- * broker uses about 40 MB more.
+ * V8 flags for broker processes. V8 starts a full garbage collection when Buffer memory exceeds a limit derived from
+ * the heap size. A broker has a small heap and many Buffers. By default, it therefore ran a full collection about every
+ * 20 MB, which took a third of its CPU under load.
+ *
+ * A larger initial old space raises that limit. Idle memory is unchanged, and a loaded broker uses about 40 MB more.
  */
 const engineFlags = [
   '--max-semi-space-size=4',
@@ -28,19 +30,19 @@ const engineFlags = [
 
 /**
  * Returns the flags that raise V8's optimization threshold on Node 20. By default, V8 fully optimizes any code that has
- * run a few hundred times, which took a fifth of the CPU for a cluster's first gigabyte. A four times higher threshold
- * cut the cost from 12.4 to 10.5 CPU seconds per GB. Later Node versions have a cheaper mid-tier compiler, and refuse
- * to start with this flag.
+ * run a few hundred times. That compilation took a fifth of the CPU while a cluster handled its first gigabyte. A four
+ * times higher threshold cut the total from 12.4 to 10.5 CPU seconds per GB. Later Node versions have a cheaper
+ * mid-tier compiler, and refuse to start with this flag.
  */
 function optimizerFlags(): readonly string[] {
   return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
 }
 
 /**
- * Returns the flags that disable V8's memory reducer. The reducer collects garbage in an idle process up to three
- * times, which took a third of the CPU in a cluster's first 30 seconds. A broker forces one collection instead
- * (idle-memory.ts). From V8 12 on, the reducer stays enabled, because only the reducer's collections release emptied
- * pages (13 MB per broker).
+ * Returns the flags that disable V8's memory reducer, which runs up to three garbage collections in an idle process.
+ * They took a third of the CPU in a cluster's first 30 seconds, so a broker forces one collection instead
+ * (idle-memory.ts). From V8 12 on, the reducer stays enabled, because nothing else releases empty pages (13 MB per
+ * broker).
  */
 function withoutMemoryReducer(): readonly string[] {
   return v8Major < 12 ? ['--no-memory-reducer'] : [];
@@ -56,13 +58,18 @@ function serialScavengeFlags(): readonly string[] {
 }
 
 /**
- * Allocator settings that reduce a broker's memory use. Each of the two native codecs bundles mimalloc, which by
- * default requests a 2 MB huge page for 300 KB of data. By default, glibc gives each Node thread its own arena, and
- * those arenas retain memory that V8's compiler needed only briefly.
+ * Allocator settings that reduce a broker's memory use:
+ * - No huge pages in mimalloc, which the two native compression codecs bundle. It would use a 2 MB page for 300 KB of
+ *   data.
+ * - One glibc arena instead of one per thread. The extra arenas would retain memory that V8's compiler needed only
+ *   briefly.
  */
 const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
 
-/** With `stopsBySignal` set to false, children are frozen cooperatively, as on Windows. */
+/**
+ * Creates the real `Processes`. If `stopsBySignal` is false, children are frozen without SIGSTOP, as on Windows (see
+ * cooperative-freeze.ts).
+ */
 export function nodeProcesses({ stopsBySignal = hasStopSignal } = {}): Processes {
   return {
     pid: process.pid,

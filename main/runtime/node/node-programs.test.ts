@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { ProgramExit } from '../programs.ts';
 import { nodePrograms } from './node-programs.ts';
 
-/** Prints the ids of a child in the same process group and of one that has left the group. */
+/** A shell script that starts two children and prints their pids. The second child leaves the process group. */
 const leaveChildren = 'sleep 600 & a=$!; b=$(setsid sh -c "sleep 600 >/dev/null 2>&1 & echo \\$!"); echo $a $b';
 const patience = { timeout: 20_000 };
 
@@ -44,7 +44,7 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
     expect(lines).toContain('stopped');
   });
 
-  test("a program's processes are killed when the process that started the program receives SIGKILL", async () => {
+  test("a program's processes are killed when Highwater itself receives SIGKILL", async () => {
     const register = fileURLToPath(new URL('../../../build/typescript/register.mjs', import.meta.url));
     const command = JSON.stringify(['/bin/sh', '-c', `${leaveChildren} $$; wait`]);
     const script = `const { nodePrograms } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});

@@ -12,9 +12,12 @@ import { buildWindowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
-/** How long to wait for the rest of a program's output after its exit. An escaped child may keep the pipes open. */
+/**
+ * How long to wait for the rest of a program's output after it exits. The limit is needed because a surviving child
+ * process may keep the pipes open.
+ */
 const outputWaitMs = 2000;
-/** How long the other processes of a group may take to shut down after SIGTERM has ended their parent. */
+/** How long a program's child processes may take to shut down after SIGTERM has ended the program itself. */
 const shutdownWaitMs = 30_000;
 const shutdownPollMs = 50;
 
@@ -128,9 +131,9 @@ class NodeProgram implements Program {
     if (this.#exit !== null || this.#isSwept) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
     const isSent = signalGroup(this.#child, name);
-    // Also signal the processes that carry the program's marker variable, which may have left its process group. Skip
-    // this for SIGTERM: group members would receive it twice, and many programs abort their shutdown on a second
-    // SIGTERM.
+    // Also signal the descendants that have left the process group, which are found by an inherited environment
+    // variable. That search finds the group's members too, so skip it for SIGTERM: many programs abort their shutdown
+    // on a second SIGTERM.
     if (name !== 'SIGTERM') this.#family.signalMarked(name);
     return isSent;
   }

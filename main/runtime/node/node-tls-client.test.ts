@@ -70,7 +70,7 @@ function said(connection: Connection, text: string): Promise<string> {
 }
 
 describe('an outgoing TLS connection', () => {
-  it('trusts NODE_EXTRA_CA_CERTS in a broker process, where Node has not loaded that file', async () => {
+  it('trusts the authorities in NODE_EXTRA_CA_CERTS even if Node did not load them at startup', async () => {
     const directory = createTemporaryDirectory();
     onTestFinished(() => {
       vi.unstubAllEnvs();
@@ -105,7 +105,7 @@ describe('an outgoing TLS connection', () => {
     });
   });
 
-  it('fails if the server’s certificate has expired, or is for another host and hostname checks are enabled', async () => {
+  it('rejects an expired server certificate, and one for another host unless host name checks are disabled', async () => {
     const { authority, expiredBroker } = await getTestCertificates();
     await expect(open(await echo({ identity: identityOf(expiredBroker) }))).rejects.toThrow(/it has expired/);
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });

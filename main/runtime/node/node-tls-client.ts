@@ -44,7 +44,8 @@ export function performTlsHandshake(
     }, timeoutMs);
     try {
       const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...addressAttemptOptions(timeoutMs) };
-      // The caller checks the certificate afterwards, so that it can report exactly why one was rejected.
+      // Do not let Node reject an untrusted certificate. The caller checks the certificate, so that it can report the
+      // exact reason.
       socket = loadTlsModule().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
     } catch (error) {
       fail('handshake', `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`, error);
@@ -64,8 +65,8 @@ export function performTlsHandshake(
 }
 
 /**
- * Wraps a TLS socket in a Connection. Call it in the same event as the end of the handshake, or an unhandled socket
- * error could crash the process.
+ * Wraps a TLS socket in a Connection. Call it as soon as the handshake completes, before any other I/O event. Until
+ * then the socket has no error handler, so an error would crash the process.
  */
 export function wrapTlsSocket(socket: TLSSocket): Connection {
   const connection = new EncryptedConnection(socket, toNetworkError);
@@ -76,9 +77,9 @@ export function wrapTlsSocket(socket: TLSSocket): Connection {
 }
 
 /**
- * A TLS client connection that reports a handshake error if the server closes it after a request and before any
- * response. A server that rejects the client certificate may close silently after the handshake, as Node's servers
- * (including Highwater's) do.
+ * A TLS client connection that detects a silently rejected client certificate. Node's servers, including Highwater's,
+ * may reject a certificate by just closing the connection after the handshake. A close after the first request and
+ * before any response is therefore reported as a handshake error.
  */
 class EncryptedConnection extends NodeConnection {
   #hasWritten = false;

@@ -1,5 +1,5 @@
-// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can identify the unusable
-// one and then quote OpenSSL. `node:tls` is loaded lazily, which saves memory in a broker without TLS.
+// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can name the unusable one.
+// `node:tls` is loaded lazily, which saves memory in a broker without TLS.
 
 import { createPrivateKey, constants, X509Certificate, type KeyObject } from 'node:crypto';
 import type * as Tls from 'node:tls';
@@ -28,7 +28,7 @@ export class NodeTlsContext implements TlsContext {
   readonly certificateHosts: readonly string[];
   readonly clientAuth: ServerTls['clientAuth'];
   readonly options: TlsOptions;
-  /** The node's own certificate, followed by its issuers as far as they were provided. */
+  /** The listener's own certificate, followed by any issuer certificates that were provided with it. */
   readonly #chain: readonly X509Certificate[];
   /** The trusted certificates, or null to use the platform's trust store. */
   readonly #trusted: readonly X509Certificate[] | null;
@@ -66,8 +66,8 @@ export class NodeTlsContext implements TlsContext {
     if (trusted === null) return true;
     const nowMs = Date.now();
     let last = this.#chain[0];
-    // Walk from this node's certificate through its issuers until one is trusted or is signed by a trusted certificate.
-    // The chain's length bounds the loop.
+    // Follow the chain from the listener's certificate through its issuers. Succeed at the first certificate that is
+    // trusted or has a trusted issuer. The depth limit guards against cycles.
     for (let depth = 0; last !== undefined && depth <= this.#chain.length; depth++) {
       if (Date.parse(last.validTo) < nowMs) return false;
       const signed = last;
@@ -79,7 +79,10 @@ export class NodeTlsContext implements TlsContext {
   }
 }
 
-/** Trusts the given authorities. Without any, trusts Node's bundled authorities and `NODE_EXTRA_CA_CERTS`. */
+/**
+ * Returns the options that trust the authorities in `trusted`. If it is null, Node's bundled authorities and those in
+ * `NODE_EXTRA_CA_CERTS` are trusted.
+ */
 function authorityOptions(trusted: string | null): Pick<SecureContextOptions, 'ca'> {
   if (trusted !== null) return { ca: trusted };
   return hasDeferredCaCertificates() ? { ca: [...loadTlsModule().rootCertificates, ...readExtraCaCertificates()] } : {};
@@ -143,8 +146,8 @@ function identityOptions(identity: TlsIdentity | null): SecureContextOptions {
 }
 
 /**
- * Restricts the TLS versions to those for which a cipher suite is configured. Otherwise Node would enable its default
- * suites for a version that has none.
+ * Returns the TLS version and cipher options. If cipher suites are configured, a TLS version without any of them is
+ * disabled. Otherwise Node would use its default suites for that version.
  */
 function versionsAndCiphers({ oldestVersion, newestVersion, ciphers }: TlsSettings): SecureContextOptions {
   if (ciphers === null) return { minVersion: oldestVersion, maxVersion: newestVersion };

@@ -1,6 +1,6 @@
-// Accepts TLS connections. A connection is passed to the listener's callback as soon as it is accepted, before the
-// handshake, so connection limits also limit handshakes. The connection delivers data once the handshake completes.
-// Slow, failing or numerous handshakes affect only the clients involved.
+// Accepts TLS connections. A connection is passed to the listener's callback before its handshake, so the listener's
+// connection limits also cover handshakes. Data is delivered once the handshake completes. A slow or failing handshake
+// does not affect other clients.
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
@@ -77,8 +77,9 @@ export class TlsAcceptor {
   }
 
   /**
-   * Returns the handshaking connection that a TLS socket belongs to. Prefers Node's private `_parent` link to the TCP
-   * socket, because there is no public equivalent and the remote port may be unavailable after a failure.
+   * Returns the connection that a TLS socket belongs to, or null if that connection is no longer in its handshake. The
+   * lookup uses Node's private `_parent` property, which is the TCP socket. The remote address and port are only a
+   * fallback, because they may be unavailable after a failure.
    */
   #connectionOf(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };

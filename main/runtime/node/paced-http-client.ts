@@ -6,8 +6,8 @@ import type { Clock } from '../runtime.ts';
 import { HttpConnectionPool, sendHttp, type HttpRequest, type HttpResponse, type HttpTls } from './node-http.ts';
 
 /**
- * The default limit of 25 requests per second is a third of the 75 reads per second that Confluent Cloud allows for all
- * clients of a registry together.
+ * The default limit is a third of Confluent Cloud's limit of 75 reads per second, which all clients of a registry
+ * share.
  */
 const defaultRateLimit: RateLimit = { perSecond: 25, burst: 25 };
 const attemptsMax = 4;
@@ -15,7 +15,7 @@ const attemptsMax = 4;
 const throttleWaitMsMax = 15_000;
 /** The first backoff after a 429 response without `Retry-After`. It doubles with each attempt. */
 const backoffMs = 500;
-/** Caps `Retry-After`, so that one wrong header cannot disable the client until it is recreated. */
+/** The longest `Retry-After` delay that is honored, so that one wrong header cannot block the client indefinitely. */
 const retryAfterMsMax = 300_000;
 
 export class PacedHttpClient {
@@ -31,8 +31,8 @@ export class PacedHttpClient {
   }
 
   /**
-   * Like `sendHttp`, but repeats a throttled request. A `Retry-After` header delays every request to that server. If
-   * the server keeps throttling, or asks for a longer wait than a user would accept, the result has the status 429.
+   * Like `sendHttp`, but retries a throttled request. A `Retry-After` header delays every request to that server. After
+   * `attemptsMax` attempts, or if the total wait would exceed `throttleWaitMsMax`, the result is a 429 or 503 response.
    */
   async send(request: Omit<HttpRequest, 'connections'>): Promise<HttpResponse> {
     const { origin } = request.url;
@@ -42,8 +42,8 @@ export class PacedHttpClient {
     for (let attempt = 1; await limiter.acquire(deadlineMs); attempt++) {
       const response = await sendHttp({ ...request, connections: this.#connections });
       const retryAfterMs = parseRetryAfterMs(response.retryAfter, this.#clock.wallMs());
-      // Retry any request after a 429, which means that it was not processed. Retry after a 503 only for GET, because a
-      // write may already have been applied.
+      // A 429 means that the request was not processed, so any request can be retried. After a 503, a write may already
+      // have been applied, so retry only a GET, and only if `Retry-After` is short.
       const isBrieflyDown =
         response.status === 503 &&
         request.method === 'GET' &&

@@ -1,6 +1,6 @@
-// A power mark is a small file that shows whether the machine has kept running since it was written. A killed process
-// loses no completed write, because the OS still has the data. Writes are lost only if the machine loses power or the
-// device is unplugged.
+// A power mark is a small file that shows whether the machine has kept running since the file was written. If it has,
+// even unsynced writes are intact: the OS keeps the completed writes of a killed process. They are lost only if the
+// machine goes down or the device is unplugged.
 
 import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
@@ -16,7 +16,10 @@ export function writePowerMark(path: string): void {
   }
 }
 
-/** Whether the mark was written during the current boot. Always false on platforms that provide no boot id. */
+/**
+ * Whether the mark was written during the current boot, and the device has stayed attached since. Always false on
+ * Windows, and for network file systems on Linux.
+ */
 export function isPowerMarkValid(path: string): boolean {
   let descriptor: number;
   try {
@@ -33,8 +36,8 @@ export function isPowerMarkValid(path: string): boolean {
 }
 
 /**
- * Returns the contents of the power mark file. They identify the current boot, the device and the file's inode, so that
- * a copy of the file is invalid.
+ * Returns the contents of a valid power mark: the boot id, the device and the file's inode. The inode makes a copy of
+ * the file invalid. Returns null if the boot id is unknown or, on Linux, the file system is not local.
  */
 function markContents(descriptor: number): string | null {
   const run = currentBootId();
@@ -63,7 +66,8 @@ function readRun(): string | null {
 
 /**
  * Returns Linux's disk sequence number for a device, which changes whenever the device is reattached. For a disk
- * partition, it returns the number of the whole disk. Returns null if the file system is not on a single block device.
+ * partition, it returns the number of the whole disk. Returns null if there is none, for example because the file
+ * system is not on a single block device.
  */
 function diskSequenceOf(device: number): string | null {
   const major = (device >>> 8) & 0xfff;

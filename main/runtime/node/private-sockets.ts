@@ -1,6 +1,6 @@
-// Ports that only the current OS account can reach. Any local account can connect to loopback TCP, so a private port is
-// a Unix domain socket in a directory that only its owner can enter. Clients that know the directory use the usual host
-// and port, and the socket is found by its port number.
+// Ports that only the current OS account can reach. Any local account can connect to a loopback TCP port, so a private
+// port is served as a Unix domain socket instead. The socket is named after the port number, in a directory that only
+// its owner can enter. Clients that know the directory keep using the usual host and port.
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

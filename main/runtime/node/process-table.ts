@@ -15,7 +15,7 @@ export type ProcessEntry = {
  */
 const hasProcFileSystem = process.platform !== 'win32' && existsSync('/proc/self/stat');
 
-/** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
+/** Whether a process with this pid exists. On Linux, a zombie process does not count. */
 export function isProcessRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
@@ -25,7 +25,7 @@ export function isProcessRunning(pid: number): boolean {
   return statFields(pid)?.[0] !== 'Z';
 }
 
-/** The start time of a process in clock ticks since the boot. Null on systems other than Linux. */
+/** Returns the start time of a process in clock ticks since boot, or null if /proc does not provide it. */
 export function processStartTicks(pid: number): string | null {
   return statFields(pid)?.[19] ?? null;
 }
@@ -35,7 +35,10 @@ export function bootId(): string | null {
   return readProcFile('sys/kernel/random/boot_id')?.trim() ?? null;
 }
 
-/** The fields of /proc/PID/stat after the name, which is in parentheses and may contain spaces and parentheses. */
+/**
+ * Returns the fields of /proc/PID/stat that follow the process name. The name is in parentheses, and may itself contain
+ * spaces and parentheses.
+ */
 function statFields(pid: number): string[] | null {
   const stat = readProcFile(`${pid}/stat`);
   return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? null;

@@ -23,9 +23,11 @@ else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=")
 for pid in $marked; do kill -s KILL "$pid"; done`;
 
 /**
- * The guardian's PowerShell script. Windows has no process groups, so the script finds descendants by their parent id,
- * which a process keeps after its parent has exited. The input line `PID START` registers a program, and `PID START
- * END` kills its descendants. The start and end times guard against reused process ids.
+ * The guardian's PowerShell script. Windows has no process groups, so the script finds descendants by their parent pid,
+ * which remains set after the parent has exited.
+ *
+ * The input line `PID START` registers a program. `PID START END` reports that the program has exited, and kills its
+ * descendants. The start and end times guard against reused pids.
  */
 const windowsGuardian = `
 function Stop-Descendants($all, [long]$parent, [long]$from, [long]$until) {
@@ -60,14 +62,17 @@ export type ProcessFamily = {
    * nothing on Windows.
    */
   signalMarked(name: NodeJS.Signals): void;
-  /** Unregisters the program from the guardian. Call it after the program has exited or has failed to start. */
+  /**
+   * Unregisters the program from the guardian. On Windows, this also kills its remaining descendants. Call it after the
+   * program has exited or has failed to start.
+   */
   release(): void;
 };
 
 export class ProgramGuardian {
   /**
-   * The name of the marker environment variable. The random part is in the name instead of the value, so that when one
-   * Highwater probe runs inside another, the inner program inherits both markers.
+   * The name of the marker environment variable. The name itself is random, so that a Highwater probe that runs inside
+   * another probe adds a second marker instead of overwriting the first.
    */
   readonly #variable = `HIGHWATER_RUN_${randomBytes(8).toString('hex').toUpperCase()}`;
   readonly #running = new Set<number>();
@@ -126,7 +131,10 @@ export class ProgramGuardian {
   }
 }
 
-/** Signals a process, or a process group if `pid` is negative. Returns false if there is none. */
+/**
+ * Signals a process, or a process group if `pid` is negative. Returns false if the signal could not be sent, usually
+ * because the target no longer exists.
+ */
 export function signalProcess(pid: number, name: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(pid, name);

@@ -3,7 +3,7 @@ import { selectProxy } from './proxy-settings.ts';
 
 const proxyOf = (url: string, environment: NodeJS.ProcessEnv) => selectProxy(new URL(url), environment)?.host ?? null;
 
-test('chooses the variable by protocol and prefers lower case', () => {
+test('uses HTTPS_PROXY or HTTP_PROXY according to the URL, and prefers the lower-case variable', () => {
   const environment = { HTTPS_PROXY: 'a.example:1', https_proxy: 'http://b.example:2', HTTP_PROXY: 'c.example:3' };
   expect(proxyOf('https://x.example', environment)).toBe('b.example:2');
   expect(proxyOf('http://x.example', environment)).toBe('c.example:3');
@@ -22,7 +22,7 @@ test.each([
   ['https://192.0.2.7', '192.0.2.0/24', true],
   ['https://198.51.100.7', '192.0.2.0/24,7,192.0.2.0/99', false],
   ['https://[2001:db8::1]', '2001:db8::1', true],
-])('%s with NO_PROXY=%s is direct: %s', (url, NO_PROXY, isDirect) => {
+])('whether %s bypasses the proxy with NO_PROXY=%s is %s', (url, NO_PROXY, isDirect) => {
   expect(proxyOf(url, { HTTPS_PROXY: 'proxy.example:3128', NO_PROXY }) === null).toBe(isDirect);
 });
 

@@ -4,10 +4,13 @@
 import { BlockList, isIP } from 'node:net';
 import { NetworkError } from '../runtime.ts';
 
-/** Chromium's `NO_PROXY` entry that sends loopback requests through the proxy too. */
+/** If `NO_PROXY` contains this entry, loopback requests use the proxy too, as in Chromium. */
 const proxyLoopback = '<-loopback>';
 
-/** Returns the proxy's URL, or null for a direct connection. Throws NetworkError if the variable is unusable. */
+/**
+ * Returns the proxy's URL, or null for a direct connection. Throws NetworkError if the proxy variable is not an HTTP or
+ * HTTPS address.
+ */
 export function selectProxy(url: URL, environment: NodeJS.ProcessEnv = process.env): URL | null {
   const variable = (name: string): string => (environment[name.toLowerCase()] || environment[name] || '').trim();
   const name = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';

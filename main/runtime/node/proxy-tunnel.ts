@@ -20,7 +20,8 @@ export function startProxyRequest(proxy: URL, options: RequestOptions): ClientRe
   const host = normalizeHostName(proxy);
   const complete = { ...options, host, port: proxy.port, headers };
   if (proxy.protocol === 'http:') return process.getBuiltinModule('node:http').request(complete);
-  // Without a server name, Node would check the proxy's certificate against the Host header, which names the target.
+  // Set the TLS server name explicitly. Otherwise Node would check the proxy's certificate against the Host header,
+  // which names the target server.
   const servername = process.getBuiltinModule('node:net').isIP(host) === 0 ? host : '';
   return process.getBuiltinModule('node:https').request({ ...complete, servername, ca: readTrustedCaCertificates() });
 }

@@ -1,8 +1,8 @@
-// Detects a program that holds a port on another address which local clients also reach.
+// Detects port conflicts that the operating system does not report.
 //
 // macOS and Windows let a program bind 127.0.0.1:19092 while another one holds *:19092, as Docker does for a published
 // port. The more specific address then silently takes over the other program's clients. Every system also allows an
-// IPv6-only listener beside an IPv4 one, and `localhost` resolves to both.
+// IPv6-only listener and an IPv4 listener on the same port, and a client that connects to `localhost` may reach either.
 
 import { Socket } from 'node:net';
 import { NetworkError } from '../runtime.ts';
@@ -17,8 +17,8 @@ export type PortChecks = {
 const systemChecks: PortChecks = { platform: process.platform, isBound: isAddressBound };
 
 /**
- * Throws an 'address-in-use' NetworkError if another program holds the port on a wildcard or loopback address other
- * than `host`. Call it before listening on `host`.
+ * Throws an 'address-in-use' NetworkError if another program holds the port on a wildcard or loopback address. Call it
+ * before listening on `host`, to catch the conflicts that `listen` itself would miss.
  */
 export async function requirePortFreeOnOtherAddresses(
   host: string,
@@ -26,9 +26,9 @@ export async function requirePortFreeOnOtherAddresses(
   checks = systemChecks,
 ): Promise<void> {
   if (port === 0) return;
-  // On Linux, check only ::1, which detects an IPv6-only listener on :: or ::1. Linux itself rejects all other
-  // overlapping addresses. Checking a wildcard address would also report a conflict with a harmless listener on one
-  // external address, such as a port forwarder.
+  // Linux rejects overlapping addresses itself, except for an IPv6-only listener on :: or ::1. Checking ::1 detects
+  // both. Do not check wildcard addresses on Linux, because a harmless listener on an external address, such as a port
+  // forwarder, would count as a conflict.
   const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
   // Check the addresses one at a time, because concurrent checks would conflict with each other. Skip `host`, which the
   // actual listen call checks.
@@ -40,9 +40,9 @@ export async function requirePortFreeOnOtherAddresses(
 }
 
 /**
- * Checks whether an address is taken, by binding it without listening. Listening on a wildcard address would make
- * firewalls prompt the user. Node binds without listening only for outgoing connections, so this starts a connection to
- * port 0, which reaches nothing.
+ * Checks whether an address is taken by trying to bind it. It does not listen, because listening on a wildcard address
+ * makes firewalls prompt the user. Node can bind without listening only for an outgoing connection, so this function
+ * starts a dummy connection to port 0.
  */
 function isAddressBound(address: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {

@@ -51,7 +51,7 @@ test('syncs a small number of files individually', async () => {
   expect(safe).toEqual([...numbers(0, 13), -13, ...numbers(14, 6)]);
 });
 
-test('syncs a large batch with one call per file system, while later files wait for the next batch', async () => {
+test('syncs a large batch with one call per file system, and puts later files in the next batch', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
   await turn();

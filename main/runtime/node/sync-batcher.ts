@@ -27,8 +27,8 @@ export type FileSystemSyncOperations = {
 /** The maximum number of concurrent individual file syncs, which equals the size of Node's thread pool. */
 const concurrentSyncsMax = 4;
 /**
- * When at least this many file syncs are queued, the whole file system is synced instead. A file system sync spawns the
- * `sync` program, which blocks this process for a few milliseconds.
+ * When at least this many file syncs are queued, the whole file system is synced instead. That is not worthwhile for
+ * fewer files, because spawning the `sync` program blocks this process for a few milliseconds.
  */
 const fileSystemSyncThreshold = 200;
 
@@ -48,7 +48,7 @@ export class SyncBatcher {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ descriptor, alone, resolve, reject });
       if (this.#runningCount < concurrentSyncsMax) this.#startNext();
-      // Defer, so that the batch includes every sync requested in this event-loop iteration.
+      // Start the batch later, so that it includes every sync requested in this event-loop iteration.
       else if (this.#waiting.length === fileSystemSyncThreshold) setImmediate(() => this.#startNext());
     });
   }
@@ -77,8 +77,8 @@ export class SyncBatcher {
   }
 
   /**
-   * Syncs a batch of files by syncing their file systems. A sync requested in the meantime is not added to this batch,
-   * because the running file system sync may not cover that file's latest writes.
+   * Syncs a batch of files by syncing their file systems. Syncs that are requested in the meantime wait for the next
+   * batch, because this batch may not cover their latest writes.
    */
   async #syncAll(files: readonly Waiting[]): Promise<void> {
     this.#isGathering = true;

@@ -3,7 +3,7 @@
 
 let listener: (() => void) | null = null;
 
-/** Calls `onProgress` after completed syncs from now on, at most once per `intervalMs`. */
+/** From now on, calls `onProgress` when a sync completes, but at most once per `intervalMs`. */
 export function observeSyncProgress(intervalMs: number, onProgress: () => void): void {
   let reportedMs = performance.now();
   listener = () => {

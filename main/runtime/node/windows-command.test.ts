@@ -10,7 +10,7 @@ const surroundings = {
 };
 const commandOf = (...command: string[]) => buildWindowsCommand(command, surroundings);
 
-test('starts an executable directly, even if it cannot be found', () => {
+test('does not use cmd.exe for an .exe file or for a program that is not found', () => {
   expect(commandOf('node', 'app.js', 'a b')).toEqual({ file: 'node', args: ['app.js', 'a b'], isVerbatim: false });
   expect(commandOf('nothing')).toEqual({ file: 'nothing', args: [], isVerbatim: false });
 });

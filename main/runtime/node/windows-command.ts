@@ -24,7 +24,8 @@ export function buildWindowsCommand(
   [file = '', ...args]: readonly string[],
   searchEnvironment: SearchEnvironment,
 ): WindowsCommand {
-  // An explicit cmd.exe command line is passed through. The shell strips only the outer quotes.
+  // If the command is already `cmd.exe /d /s /c LINE`, pass LINE through unescaped. It only needs the outer quotes,
+  // which cmd.exe strips.
   const [line, options] = [args.at(-1), args.slice(0, -1)];
   const isCommandLine = options.filter((option) => option !== '/v:on').join() === shellOptions.join();
   if (file === shell && line !== undefined && isCommandLine) return inShell(line, options);
@@ -63,8 +64,8 @@ function quoted(argument: string): string {
 }
 
 /**
- * Escapes cmd.exe's special characters. Arguments need this twice, because a script that forwards them parses them
- * again.
+ * Escapes cmd.exe's special characters. Arguments must be escaped twice, because cmd.exe parses them again when a batch
+ * script forwards them.
  */
 function escapeForShell(text: string): string {
   return text.replace(/[()[\]%!^"`<>&|;, *?]/g, '^$&');

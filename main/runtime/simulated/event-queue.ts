@@ -9,8 +9,8 @@ export type QueuedEvent = {
    */
   action: (() => void) | null;
   /**
-   * The incarnation of the simulated node that scheduled the event. The event is dropped if that incarnation ends
-   * first. Null for events scheduled by the simulation itself.
+   * The incarnation (one run, from start to death) of the simulated node that scheduled the event. The event is dropped
+   * if that incarnation ends first. Null for events scheduled by the simulation itself.
    */
   readonly owner: EventOwner | null;
 };

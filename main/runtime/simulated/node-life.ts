@@ -6,12 +6,18 @@ import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';
 import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
 
-/** Aborts the code of a stopped node. The simulator's event loop catches and ignores it. */
+/**
+ * Thrown when a stopped node's code tries to continue, for example by using the disk. The simulator's event loop
+ * catches and ignores it.
+ */
 export class NodeStopped extends Error {
   override readonly name = 'NodeStopped';
 }
 
-/** A rounding margin that exceeds the floating-point error of converting a time of several hours between clocks. */
+/**
+ * A margin for converting a deadline from a node's clock to the simulation's. It exceeds the floating-point error even
+ * after several simulated hours.
+ */
 const roundingMs = 1e-6;
 
 export type VirtualTime = { readonly nowMs: number; readonly wallStartMs: number };
@@ -24,9 +30,9 @@ export class NodeIncarnation implements EventOwner {
   #isPaused = false;
   /** The events that became due while the node was paused, in order. */
   #held: QueuedEvent[] = [];
-  /** The offset of the node's wall clock. */
+  /** How far the node's wall clock is ahead of the simulation's. */
   wallSkewMs = 0;
-  /** The speed of this incarnation's clocks relative to the simulated world's clock. */
+  /** The speed of this node's clocks relative to the simulation's clock. */
   readonly #rate: number;
   readonly #startMs: number;
   readonly clock: Clock;
@@ -54,7 +60,7 @@ export class NodeIncarnation implements EventOwner {
   }
 
   #ownMs(): number {
-    // Without drift, return the world's time exactly, with no rounding error.
+    // At normal speed, return the simulation's time directly to avoid rounding errors.
     if (this.#rate === 1) return this.#time.nowMs;
     return this.#startMs + (this.#time.nowMs - this.#startMs) * this.#rate;
   }
@@ -64,7 +70,7 @@ export class NodeIncarnation implements EventOwner {
     return this.#rate === 1 ? ownMs : this.#startMs + (ownMs - this.#startMs) / this.#rate + roundingMs;
   }
 
-  /** Schedules an action at a deadline given in the world's time. */
+  /** Schedules an action at a deadline on the simulation's clock, not on the node's. */
   at(deadlineMs: number, action: () => void): { cancel(): void } {
     if (!this.#isAlive) return { cancel: () => undefined };
     const event = this.#queue.push(Math.max(deadlineMs, this.#time.nowMs), this, action);
@@ -92,7 +98,7 @@ export class NodeIncarnation implements EventOwner {
     this.#isPaused = true;
   }
 
-  /** Resumes the node and immediately runs, in order, the events that became due during the pause. */
+  /** Resumes the node. The events that became due during the pause are rescheduled, in order, for the current time. */
   resume(): void {
     this.#isPaused = false;
     const held = this.#held;

@@ -11,7 +11,10 @@ function hashWords(words: readonly (string | number)[], salt: number): number {
   return (hash ^ (hash >>> 15)) >>> 0;
 }
 
-/** Creates a generator. Different seed parts, such as seed, node and incarnation, give independent streams. */
+/**
+ * Creates a generator from a seed with several parts, such as a test seed and a node id. Changing any part gives an
+ * independent sequence.
+ */
 export function seededRandom(...words: readonly (string | number)[]): Random {
   let a = hashWords(words, 1);
   let b = hashWords(words, 2);

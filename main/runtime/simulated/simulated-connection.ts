@@ -97,8 +97,8 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed || this.#isEnding) return;
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
-    // Report the close now if no sent bytes are still in flight. Otherwise `wasTaken` reports the close once the peer
-    // has read all of them.
+    // If the peer has already read everything that was sent, close now. Otherwise `wasTaken` closes the connection once
+    // the peer has done so.
     if (this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
   }
 
@@ -148,8 +148,8 @@ export class SimulatedConnection implements Connection {
   }
 
   /**
-   * Called when the peer has read `count` bytes. If the sender was waiting for drain, `onDrain` is scheduled as a
-   * separate event on the sender's node.
+   * Called when the peer has read `count` of the bytes that this end sent. Completes a pending `end`, and schedules
+   * `onDrain` once the send buffer is empty.
    */
   wasTaken(count: number): void {
     this.#bytesInFlight -= count;

@@ -8,7 +8,7 @@ import type { SimulatedDisk } from './simulated-disk.ts';
 import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
-/** The node incarnation that uses the disk, reduced to its clock and its liveness check. */
+/** The parts of a simulated node that its disk needs: the clock, and a check that the node is still alive. */
 export type DiskOwnerNode = { requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';
@@ -276,7 +276,10 @@ export class SimulatedDiskView implements Disk {
     return entry;
   }
 
-  /** Fails like the real disk does when the process has no file descriptors left. */
+  /**
+   * Throws if the `too-many-files` fault is active for the path, as a real process does when it has no file descriptors
+   * left.
+   */
   #checkOpens(path: string): void {
     if (this.#disk.fault !== 'too-many-files' || !this.#isUnderFault(path)) return;
     throw new DiskError('exhausted', path, `${path}: too many open files in this process: raise \`ulimit -n\` (open)`);
@@ -291,7 +294,7 @@ export class SimulatedDiskView implements Disk {
     this.#user.requireAlive();
     const { fault } = this.#disk;
     if (fault === null || fault === 'too-many-files' || !this.#isUnderFault(path)) return;
-    // An `io` fault fails every operation. A full or read-only disk fails only writes, and can still read and sync.
+    // An `io` fault fails reads, writes and syncs. A full or read-only disk fails only writes.
     if (fault === 'io' || operation === 'write')
       throw new DiskError(fault, path, `${path}: disk fault '${fault}' at ${operation}`);
   }

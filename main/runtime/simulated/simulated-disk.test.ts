@@ -74,7 +74,7 @@ describe('SimulatedDisk on power loss', () => {
     expect([isDone, text(disk(), '/f')]).toEqual([false, '']);
   });
 
-  it('undoes renames and removals until their directory is synced', () => {
+  it('undoes renames and removals unless their directory was synced', () => {
     const { world, disk } = newDisk();
     disk().makeDirectory('/d');
     disk().syncDirectory('/d');
@@ -99,7 +99,7 @@ describe('SimulatedDisk on power loss', () => {
     expect(disk().exists('/d')).toBe(false);
   });
 
-  it('keeps the complete content of writeFileAtomic, even when torn', () => {
+  it('keeps the complete content of writeFileAtomic, even in a torn power loss', () => {
     for (let seed = 0; seed < 20; seed++) {
       const { world, disk } = newDisk(seed);
       disk().makeDirectory('/d');
@@ -111,7 +111,7 @@ describe('SimulatedDisk on power loss', () => {
     }
   });
 
-  it('reads the zero-extended part of a file as zeros before and after the power loss', () => {
+  it('the part added by extending a file reads as zeros, before and after a power loss', () => {
     for (const torn of [false, true]) {
       const { world, disk } = newDisk();
       put(disk(), '/f', 'one', false);
@@ -149,7 +149,7 @@ describe('SimulatedDisk on power loss', () => {
 });
 
 describe('SimulatedDisk faults', () => {
-  it('a full disk rejects growth, but allows writes that fit, reads and removals', () => {
+  it('a full disk rejects a write that exceeds its capacity, but allows smaller writes, reads and removals', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'abc', true);
     world.disk(1).capacityBytes = 5;

@@ -38,9 +38,12 @@ export class SimulatedDisk {
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
   usedBytes = 0;
-  /** Virtual duration of File.sync(). */
+  /** How long an asynchronous sync takes, in virtual time. */
   syncDelayMs = 0;
-  /** The active fault. `io` fails every operation, `too-many-files` fails opening files, and the others fail writes. */
+  /**
+   * The active fault. `io` fails reads, writes and syncs, `too-many-files` fails opening files, and the others fail
+   * writes.
+   */
   fault: DiskFault | null = null;
   /** Restricts the fault to this directory. Null applies it to the whole disk. */
   faultUnder: string | null = null;
@@ -62,7 +65,10 @@ export class SimulatedDisk {
     return entry;
   }
 
-  /** Returns the name as the directory stores it, or unchanged if there is no matching entry. */
+  /**
+   * Returns the directory's own spelling of a name, which can differ in case if `ignoresCase` is set. Returns `name` if
+   * there is no such entry.
+   */
   nameIn(directory: SimulatedDirectory, name: string): string {
     if (!this.ignoresCase || directory.names.has(name)) return name;
     const lower = name.toLowerCase();
@@ -83,8 +89,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * On a journaling file system (ext4, XFS, APFS), syncing a file also makes its name and its parents' names durable.
-   * Other renames and removals are not durable until their directory is synced.
+   * Makes each directory entry along `path` durable, as syncing a file does on a journaling file system (ext4, XFS,
+   * APFS). Other renames and removals are not durable until their directory is synced.
    */
   syncNamesTo(path: string): void {
     let directory: SimulatedDirectory = this.root;
@@ -98,7 +104,10 @@ export class SimulatedDisk {
     }
   }
 
-  /** Discards everything that was not synced. With `torn`, individual pages and directories may survive. */
+  /**
+   * Discards everything that was not synced. With `torn`, some unsynced file pages and directory changes survive at
+   * random.
+   */
   losePower(torn: Random | null): void {
     this.locks.clear();
     this.powerMarks.clear();

@@ -3,9 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/**
- * In a torn power loss, the probability that a surviving unsynced page has flipped bits is 1 divided by this number.
- */
+/** In a torn power loss, one in this many surviving unsynced pages gets flipped bits. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -21,11 +19,11 @@ function flipBits(image: Buffer, start: number, end: number, random: Random, may
   }
 }
 
-/** Returns the length of the common prefix of two buffers. Bytes that a rewrite left unchanged stay durable. */
+/** Returns the length of the common prefix of two buffers. */
 function commonLength(a: Buffer, b: Buffer): number {
   const most = Math.min(a.length, b.length);
   let length = 0;
-  // Compare whole pages first, because the two versions are mostly identical.
+  // Compare whole pages first for speed, because the buffers are usually almost identical.
   while (length + pageBytes <= most && a.compare(b, length, length + pageBytes, length, length + pageBytes) === 0) {
     length += pageBytes;
   }
@@ -40,7 +38,7 @@ function withZeros(filled: Buffer, size: number): Buffer {
   return bytes;
 }
 
-/** The length without trailing pages of zeros. */
+/** Returns the buffer's length without its trailing pages of zeros. */
 function filledSizeOf(image: Buffer): number {
   const zeros = Buffer.alloc(pageBytes);
   let size = image.length;
@@ -63,11 +61,11 @@ export class SimulatedFile {
   #size = 0;
   /** The position from which the rest of the file contains only zeros. */
   #filledSize = 0;
-  /** The length of the durable prefix, as long as `#durable` is null. */
+  /** The number of bytes at the start of the file that survive a power loss. It is ignored while `#durable` is set. */
   #syncedSize = 0;
   /**
-   * A copy of the contents that would survive a power loss. It exists from the first overwrite or truncation until the
-   * next sync. Bytes beyond `filled` are zeros.
+   * A copy of the contents that would survive a power loss: the bytes in `filled`, padded with zeros to `size`. The
+   * copy is made at the first overwrite or truncation, and dropped at the next sync.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /**

@@ -14,7 +14,7 @@ type BoundPort = { readonly life: NodeIncarnation; readonly onConnection: (conne
 
 const ephemeralPortFirst = 49152;
 const portMax = 65535;
-/** On average, one of every `splitOneIn` deliveries is split into two chunks at a random position. */
+/** On average, one in this many deliveries is split into two chunks at a random position. */
 const splitOneIn = 8;
 
 function noTls(): never {
@@ -98,8 +98,8 @@ export class SimulatedNetwork implements SegmentTransport {
   }
 
   /**
-   * Closes the listeners and connections of a node incarnation that has ended. With `silently` (a power loss), peers
-   * are not notified until the node restarts.
+   * Closes the listeners and connections of a node that has died. If `silently` is true, as after a power loss, its
+   * peers are not notified until the node restarts.
    */
   endLife(life: NodeIncarnation, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
@@ -203,8 +203,8 @@ export class SimulatedNetwork implements SegmentTransport {
       if (this.isCut(life.nodeId, target.life.nodeId) || this.isCut(target.life.nodeId, life.nodeId)) return;
       const roundTripMs =
         this.#delayMs(life.nodeId, target.life.nodeId) + this.#delayMs(target.life.nodeId, life.nodeId);
-      // The operating system completes the handshake, so a frozen node still accepts connections and then never
-      // responds.
+      // Complete the handshake even if the target node is frozen, as its operating system would. The connection then
+      // opens, but gets no responses.
       life.at(this.#nowMs() + roundTripMs, () => {
         if (isSettled) return;
         if (this.#ports.get(options.port) !== target) return refuse();
