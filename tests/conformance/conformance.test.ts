@@ -1,4 +1,5 @@
-// Runs the wire and partitioning vectors as unit tests. The record and log vectors have tests in their own folders.
+// Runs the test vectors for the wire protocol and for partitioning as unit tests. The record and log vectors have tests
+// in their own folders.
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

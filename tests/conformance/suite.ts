@@ -1,5 +1,5 @@
-// A conformance suite reads one part of a vector directory and reports each case. `readGzippedJsonLines` parses the
-// JSON lines, keeping integers beyond ±(2^53−1) as bigint.
+// The interface of a conformance suite, and helpers for the JSON in test vector files. A suite reads one part of a test
+// vector directory and reports whether each case passed.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

@@ -9,7 +9,10 @@ import { fetchJars, JvmProcess, requireJava } from '../compatibility/programs/jv
 
 const startTimeoutMs = 300_000;
 
-/** Fetches Connect and its file connectors, compiles TableSource, and returns the class path. */
+/**
+ * Fetches Kafka Connect and its file connectors, compiles the test connector TableSource.java, and returns the class
+ * path.
+ */
 export async function prepareClassPath(cache: string): Promise<string> {
   await requireJava();
   const directory = join(cache, `connect-${pinnedVersions.java}`);
@@ -42,13 +45,13 @@ export class ConnectWorker {
     this.url = `http://${this.host}`;
   }
 
-  /** Chooses ports for two workers without starting them. */
+  /** Creates two workers on free ports, without starting them. */
   static async pair(options: WorkerOptions): Promise<readonly [ConnectWorker, ConnectWorker]> {
     const [first = 0, second = 0] = await findFreePorts(2);
     return [new ConnectWorker(options, first), new ConnectWorker(options, second)];
   }
 
-  /** Resolves when the worker is healthy. */
+  /** Starts the worker's JVM, and resolves when its health endpoint responds with 200. */
   async start(): Promise<void> {
     const { classPath, bootstrap, directory } = this.#options;
     const converter = 'org.apache.kafka.connect.storage.StringConverter';
@@ -87,9 +90,7 @@ export class ConnectWorker {
     );
   }
 
-  /**
-   * Sends a GET request directly to the worker's REST API, so that a step can verify a change made through the page.
-   */
+  /** Sends a GET request directly to the worker's REST API, to verify a change that was made through the UI. */
   async get(path: string): Promise<string> {
     return (await fetch(this.url + path)).text();
   }

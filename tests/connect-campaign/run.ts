@@ -1,5 +1,5 @@
-// `npm run connect-campaign` manages two real Kafka Connect workers through the page, with a Highwater cluster as their
-// Kafka. It needs `npm run build`, Chromium, a JDK and Maven.
+// `npm run connect-campaign` uses Highwater's UI to manage two real Kafka Connect workers, which run against a
+// Highwater cluster. It needs `npm run build`, Chromium, a JDK and Maven.
 //
 // `--cache DIR` keeps the jars. `--screenshots DIR` saves each screen in both themes and two window sizes.
 

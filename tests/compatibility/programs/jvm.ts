@@ -37,7 +37,8 @@ export async function ensureKafkaJars({ cache, kafkaLibs }: InstallOptions): Pro
 }
 
 /**
- * Fetches artifacts and their dependencies with Maven. Each is `group:name:version` or `group:name:version:classifier`.
+ * Fetches artifacts and their dependencies with Maven into `jars`. An artifact is written as `group:name:version`,
+ * optionally followed by `:classifier`.
  */
 export async function fetchJars(directory: string, jars: string, artifacts: readonly string[]): Promise<void> {
   await requireCommand('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
@@ -68,14 +69,14 @@ export async function compileJavaClients(
   mkdirSync(classes, { recursive: true });
   const sources = names.map((name) => join(findProjectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
   await runCommand('javac', ['-cp', `${jars}/*`, '-d', classes, ...sources]);
-  // Kafka's jars must come first on the class path. Otherwise the JVM rejects the class data sharing archive that was
-  // created from them.
+  // Put Kafka's jars first. The JVM uses the class data sharing archive only if the class path starts with the jars
+  // from which the archive was created.
   return `${jars}/*:${classes}`;
 }
 
 /**
- * Returns the path of the class data sharing archive for a jar directory. The archive halves the startup time of
- * Kafka's tools.
+ * Returns the path of the JVM's class data sharing archive for the first entry of `classPath`. The archive halves the
+ * startup time of Kafka's tools.
  */
 function archiveOf(classPath: string): string {
   const [jars = ''] = classPath.split(':');
@@ -128,8 +129,7 @@ export class JvmProcess {
     const onChunk = (chunk: Buffer): void => void (this.#out += chunk.toString());
     this.#child.stdout?.on('data', onChunk);
     this.#child.stderr?.on('data', onChunk);
-    // Ignore errors when writing to stdin. If a program exits without reading all of its input, the test checks its
-    // output anyway.
+    // Ignore write errors on stdin, which occur when the program exits without reading all of its input.
     this.#child.stdin?.on('error', () => {});
     if (options.stdin !== undefined) this.#child.stdin?.end(options.stdin);
     const onExit = (): void => void this.#child.kill('SIGKILL');

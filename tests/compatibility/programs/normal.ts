@@ -29,15 +29,17 @@ export function normalizeOutput(text: string, { cluster }: ProgramCaseContext): 
     .join('\n');
 }
 
-/** A random base64 UUID almost always has both letter cases and a digit or separator. Config and group names do not. */
+/**
+ * Tells a random base64 UUID from an ordinary name of the same length. Such a UUID almost always mixes lower case,
+ * upper case and a digit, `_` or `-`.
+ */
 const isBase64Uuid = (word: string): boolean => /[a-z]/.test(word) && /[A-Z]/.test(word) && /[\d_-]/.test(word);
 
-/** Sorts the lines of output whose order comes from a hash table. */
+/** Sorts the lines of `text`. Use it for output whose order comes from a hash table. */
 export function sortLines(text: string): string {
   return text.split('\n').sort().join('\n');
 }
 
-/** Keeps only the lines that match. */
 export function keepMatchingLines(text: string, pattern: RegExp): string {
   return text
     .split('\n')

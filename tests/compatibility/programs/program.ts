@@ -22,8 +22,8 @@ export type ProgramTestCase = {
 export type ThirdPartyProgram = {
   readonly name: string;
   /**
-   * Installs the program. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into
-   * the cache.
+   * Installs the program into the cache directory. Throws MissingPrerequisiteError if the machine lacks a required
+   * tool, such as Java.
    */
   prepare(setting: InstallOptions): Promise<PreparedProgram>;
 };
@@ -65,7 +65,7 @@ export async function runCases(
   return results;
 }
 
-/** Fails the case unless `isSo` is true. The error includes the expectation and the actual value. */
+/** Throws an error that contains `what` and `found` if the condition is false. */
 export function expectThat(isSo: boolean, what: string, found: string): void {
   if (!isSo) throw new Error(`expected ${what}; found: ${found}`);
 }

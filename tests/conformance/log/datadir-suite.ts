@@ -1,5 +1,5 @@
-// Opens data directories from a real Kafka cluster, both crashed and cleanly stopped, and checks that every partition
-// contains what Kafka's own log class found in it.
+// Opens data directories that a real Kafka cluster left behind, after a crash and after a clean stop. Every partition
+// must contain what Kafka itself reads from the same files.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -121,8 +121,8 @@ function factsOf(disk: Disk, log: PartitionLog): JsonObject {
   log.updateHighWatermark(log.logEndOffset);
   const hash = createHash('sha256');
   const counts = { batches: 0, controlBatches: 0, records: 0, readable: 0 };
-  // Read the segment files directly, because the vectors describe whole files, including the batches before the log
-  // start offset.
+  // Read the segment files directly. The expected values describe whole files, including batches before the log start
+  // offset.
   for (const { baseOffset } of log.segments) {
     const bytes = Buffer.from(disk.readFile(`${log.directory}/${String(baseOffset).padStart(20, '0')}.log`));
     hash.update(bytes);

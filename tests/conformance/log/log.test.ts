@@ -1,4 +1,4 @@
-// Runs the log vectors as unit tests, on both the real and the simulated disk.
+// Runs the test vectors for the partition log as unit tests, on both the real and the simulated disk.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

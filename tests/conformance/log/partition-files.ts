@@ -1,4 +1,5 @@
-// Helpers for the log vectors: a partition directory on any disk, its files as hex, and a fixed clock.
+// Helpers for the log conformance suites. They open a partition with a fixed clock, and read, write and compare its
+// files as hex strings.
 
 import { toOffset, toPartitionId, toTopicId } from '../../../main/core/ids.ts';
 import { FilePool } from '../../../main/broker/log/file-pool.ts';

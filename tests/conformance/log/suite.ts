@@ -1,4 +1,4 @@
-// Compares the log's files and results with those of Kafka's log: segments byte for byte, recovery of damaged
+// Checks that Highwater's partition log behaves like Kafka's. The suites cover segment bytes, recovery of damaged
 // directories, producer sequence checks and compaction.
 
 import { join } from 'node:path';
@@ -88,8 +88,8 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
   for (const [name, size] of Object.entries(open)) {
     const path = `${root}/t-0/${name}`;
     const ours = disk.exists(path) ? disk.readFile(path).length : -1;
-    // Accept an empty index file for a log without records. Unlike Kafka, Highwater preallocates indexes only at the
-    // first append, so that idle partitions use no space.
+    // A log without records may have empty index files. Unlike Kafka, Highwater preallocates indexes only at the first
+    // append, so that idle partitions use no space.
     const isUnwritten = log.logEndOffset === startOffset && ours === 0;
     if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${formatJsonForFailure(size)}`;
   }
@@ -116,8 +116,8 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
 }
 
 /**
- * Returns a verification guard for a transactional batch, or null for any other batch. The segment vectors come from a
- * log without transaction verification, so every transactional batch counts as verified.
+ * Returns the verification guard that a transactional write needs, or null for a marker or a non-transactional batch.
+ * Kafka generated these vectors with transaction verification off, so no write may be rejected as unverified.
  */
 function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog['startVerification']> {
   if (step['do'] === 'marker') return null;
@@ -195,8 +195,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // Pass a verification guard only for sequence 0. The program that generated the vectors reused its first guard
-      // for every batch, and a guard is valid for only one append.
+      // Pass the guard only for sequence 0. The vector generator reused the guard of the first batch, and Kafka accepts
+      // a guard only once. The later batches therefore had no valid guard.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {
@@ -224,8 +224,8 @@ function compareResult(result: AppendResult | LogError, expected: JsonObject): s
 }
 
 /**
- * Checks one compaction vector. The program that generated the vectors chose the surviving records by offset, so this
- * check retains the records whose offsets appear in the expected result.
+ * Checks one compaction test vector. The vectors test how batches are rewritten, not which records survive, so the
+ * filter keeps exactly the offsets in the expected result.
  */
 function checkCompaction(line: JsonObject): string | null {
   const batches = line['batches'] as readonly JsonObject[];
@@ -252,8 +252,8 @@ function checkCompaction(line: JsonObject): string | null {
   }
   const isCompressed = batches.some((batch) => batch['compression'] !== 'none' && batch['count'] !== 0);
   const expected = { ...(line['result'] as JsonObject) };
-  // Different compressors produce different bytes, so ignore the retained byte count for compressed batches. Their
-  // decompressed contents are compared instead.
+  // Ignore the retained byte count of compressed batches, because it depends on the compressor. The decompressed
+  // contents are compared below.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
   if (!isSameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
   const ours = Buffer.concat(output);

@@ -1,4 +1,5 @@
-// Reads the tar archives of the data directory vectors. It supports plain files, directories and long names.
+// Reads the .tar.gz archives that hold Kafka's data directories in the test vectors. It supports plain files,
+// directories and long names.
 
 import { gunzipSync } from 'node:zlib';
 

@@ -1,4 +1,4 @@
-// Decodes the metadata log and snapshots in a data directory vector.
+// Decodes the metadata log and its snapshots from an archived Kafka data directory.
 
 import { readFileSync } from 'node:fs';
 import { decodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';

@@ -1,7 +1,7 @@
 // Checks metadata logs written by Kafka:
 // - Every record encodes back to its original bytes.
-// - Replaying the log up to a snapshot produces the same records as that snapshot, in the same order of types.
-// - Loading the snapshot produces the same image.
+// - Replaying the log up to a snapshot yields that snapshot's records, with the record types in the same order.
+// - Loading a snapshot yields the same metadata image as the replay.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -24,7 +24,10 @@ import {
   type ConformanceSuite,
 } from '../suite.ts';
 
-/** Computes the results for one entry. Each must equal the entry's field of the same name. */
+/**
+ * Computes Highwater's results for one entry of partitioning.json. Each field of the result must equal the entry's
+ * field of the same name.
+ */
 type Check = (entry: JsonObject) => JsonObject;
 
 const coordinatorPartitions = 50;
@@ -49,7 +52,10 @@ function checkCoordinator(entry: JsonObject): JsonObject {
   return { hashCode: javaStringHash(id), partitionOf50: coordinatorPartition(id, coordinatorPartitions) };
 }
 
-/** Kafka's IllegalArgumentException and BufferUnderflowException both correspond to ProtocolError. */
+/**
+ * Returns 'refused' if `action` throws ProtocolError, and otherwise describes what happened. Highwater throws
+ * ProtocolError where Kafka throws IllegalArgumentException or BufferUnderflowException.
+ */
 function refusal(action: () => unknown): Json {
   try {
     return `${String(action())} was read`;

@@ -1,5 +1,5 @@
-// Runs raft on the metadata logs, snapshots and quorum-state files of Apache Kafka 4.3.1. Highwater's nodes must be
-// able to continue from them, and must write such files with the same bytes.
+// Runs Highwater's Raft implementation on metadata logs, snapshots and quorum-state files written by Apache Kafka
+// 4.3.1. Highwater must be able to continue from these files, and must write them in the same format.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -54,7 +54,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
     const ends = nodeIds.map((id) => group.member(id).node.logEndOffset);
     const offset = await group.appendAndCommit('one of ours');
     await group.converge();
-    // The new record comes after Kafka's last record, with only leader-change records in between.
+    // The new record must follow Kafka's last record. A few leader-change records may lie between them.
     expect(offset).toBeGreaterThan(Math.max(...ends));
     expect(offset).toBeLessThan(Math.max(...ends) + 5);
     const { epoch } = (await group.waitForLeader()).node.report();

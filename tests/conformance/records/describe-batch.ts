@@ -1,5 +1,5 @@
-// Describes a batch in the JSON form of the vectors: its header fields and records, with exact offsets and ids beyond
-// 2^53.
+// Converts a batch's header fields and records to the JSON form that the test vectors use. Offsets and producer ids
+// beyond 2^53 stay exact.
 
 import { createHash } from 'node:crypto';
 import { readControlRecordType, readControlRecord } from '../../../main/wire/records/control-records.ts';
@@ -104,8 +104,8 @@ function describeControl(record: StoredRecord): JsonObject {
 }
 
 /**
- * Removes `voterDirectoryId` fields that hold the zero UUID. Kafka's JSON omits fields that a record's version lacks,
- * whereas Highwater's decoder fills in their defaults.
+ * Removes `voterDirectoryId` fields that hold the zero UUID. Older record versions lack this field: Kafka's JSON omits
+ * it, but Highwater's decoder fills in the default.
  */
 function withoutAbsentIds(value: Json): Json {
   if (Array.isArray(value)) return value.map((part: Json) => withoutAbsentIds(part));

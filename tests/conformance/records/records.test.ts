@@ -1,4 +1,4 @@
-// Runs the record vectors as unit tests.
+// Runs the test vectors for record batches as unit tests.
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

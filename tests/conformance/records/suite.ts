@@ -1,5 +1,5 @@
-// The record vectors cover reading and writing every batch format, the bytes that a leader stores, and the error for
-// each invalid batch. Kafka's own classes generated the expected results.
+// Conformance suites for record batches. They cover reading every batch format, building batches, the bytes that a
+// leader stores, and the error for each invalid batch. Kafka's own classes generated the expected results.
 
 import { join } from 'node:path';
 import { ErrorCode, type ErrorName } from '../../../main/wire/protocol/errors.ts';
@@ -85,8 +85,8 @@ function checkBatches(line: JsonObject): string | null {
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
   for (const batch of iterateBatches(buffer)) {
-    // Skip the rebuild check for legacy batches, and for batches with integers beyond 2^53, which Highwater can read
-    // and store but not build.
+    // Do not try to rebuild legacy batches or batches with integers beyond 2^53. Highwater can read and store those,
+    // but cannot build them.
     const problem = batch.isLegacy || line['big'] === true ? null : checkRewrite(batch);
     if (problem !== null) return problem;
   }
@@ -224,8 +224,8 @@ type Expected = {
 };
 
 /**
- * The name of the vector for which Kafka's 32-bit size calculation overflows and causes an internal error. Highwater
- * treats it as a truncated batch.
+ * The test vector whose batch length overflows Kafka's 32-bit size calculation. Kafka fails with an internal error,
+ * whereas Highwater treats the batch as truncated.
  */
 const overflows = 'batch-length-2147483647';
 
@@ -262,10 +262,7 @@ function iterate(buffer: Buffer, checks: boolean): AppendFailure | null {
   }
 }
 
-/**
- * Validates batches as a follower does, and also decodes their transaction markers, as the follower's log does for its
- * producer state.
- */
+/** Simulates a follower's append: validates the batches, and then decodes any transaction markers in them. */
 function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): AppendValidationResult {
   const stamped = Buffer.from(buffer);
   const result = validateForFollower(stamped, settings);
@@ -302,8 +299,8 @@ function compare(expected: Expected, result: AppendFailure | AppendValidationRes
 
 function checkProduceError(line: JsonObject, buffer: Buffer, settings: LeaderAppendSettings): string | null {
   const expected = line['produceError'] as ErrorName;
-  // Only check that the transactional bit is read. A transactional batch without a transactional id is rejected by the
-  // Produce handler, not by batch validation.
+  // Kafka rejects a transactional batch that comes without a transactional id. In Highwater the Produce handler does
+  // that, so here only check that the transactional bit is detected.
   if (expected === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED') {
     return new RecordBatch(buffer).isTransactional ? null : 'produceError: the transactional bit is not seen';
   }

@@ -19,9 +19,7 @@ const explained: ReadonlyMap<number, string> = new Map([
   [139, 'a schema found by equivalence is returned like any other, without a timestamp or deletion flag'],
 ]);
 
-/**
- * The cases that test HTTP content negotiation. They are skipped here, because the HTTP server's own tests cover them.
- */
+/** The recorded cases for HTTP content negotiation. This file bypasses the HTTP server, so it skips them. */
 const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const state = new RegistryState();
@@ -108,7 +106,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
   expect((await listed('')).filter((subject) => subject.startsWith(':'))).toEqual([]);
 });
 
-test('replaying the records that the real registry wrote produces the same state', () => {
+test('replaying the records written by Confluent’s registry yields the same state as Highwater’s registry has', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of restCases.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({

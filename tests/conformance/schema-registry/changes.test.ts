@@ -32,7 +32,7 @@ function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   return (
     reader
       .incompatibilities(writer, false)
-      // Confluent's registry reports no path for this type of incompatibility.
+      // Confluent's registry reports no path for REQUIRED_FIELD_REMOVED.
       .map(({ type, path }) => `${type} ${type === 'REQUIRED_FIELD_REMOVED' ? null : path}`)
       .sort()
   );

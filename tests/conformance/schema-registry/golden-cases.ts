@@ -1,5 +1,5 @@
-// Cases recorded from a real Confluent Schema Registry 8.5: a sequence of REST requests with their responses and
-// written records, compatibility results for pairs of schemas, and serialized messages.
+// Test cases recorded from a real Confluent Schema Registry 8.5. There are three kinds: REST requests with their
+// responses, compatibility results for pairs of schemas, and serialized messages.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -19,7 +19,7 @@ export type RestCase = {
   /** The response, with error messages removed and `ts` set to 0. */
   readonly response: unknown;
   readonly type?: string | null;
-  /** Key and value of the records that the request appended. */
+  /** The key and value of each record that the request appended to the registry's topic. */
   readonly writes?: readonly (readonly [unknown, unknown])[];
 };
 

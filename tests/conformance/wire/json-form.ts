@@ -1,5 +1,5 @@
-// Converts between decoded messages and the JSON that Kafka's converters write. Bytes are base64, and uuids and strings
-// are unchanged. Fields that the version lacks and tagged fields at their default are omitted.
+// Converts between decoded messages and the JSON that Kafka's message converters write. In that JSON, bytes are base64.
+// It omits fields that the version lacks, and tagged fields that have their default value.
 
 import { compileIsDefault } from '../../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../../main/wire/protocol/schema.ts';
@@ -58,8 +58,8 @@ function valueFromJson(field: Field, json: Json): unknown {
   }
   if (field.kind === 'bytes' || field.kind === 'records') return Buffer.from(json as string, 'base64');
   if (field.kind === 'int64Exact') return BigInt(json as number | bigint);
-  // The engine represents a default of 2^63−1 as the number 2^53−1. Pass a real value of 2^53−1 as a bigint, so that it
-  // is not mistaken for that default.
+  // The codec uses the number 2^53−1 to represent Kafka's default value 2^63−1. To encode an actual 2^53−1, pass it as
+  // a bigint.
   if (field.kind === 'int64Saturating' && json === Number.MAX_SAFE_INTEGER) return BigInt(json);
   return json;
 }

@@ -1,5 +1,5 @@
-// Checks the codecs against bytes written by Kafka's classes (wire/*.jsonl.gz): decoding, re-encoding, encoding from
-// JSON, the framing of stored records, and complete request and response frames.
+// Checks the protocol codecs against bytes written by Kafka's own classes (wire/*.jsonl.gz). Message bodies, stored
+// records and complete frames must decode to the expected values, and encode to the same bytes.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
 }
 
 /**
- * Whether a Fetch vector contains a high watermark of exactly 2^53−1. The engine uses that number to represent the
- * field's default, 2^63−1.
+ * Whether a Fetch test vector has a high watermark of exactly 2^53−1. Such a value must be decoded in wide (bigint)
+ * mode, because the codec uses the number 2^53−1 to represent the default, 2^63−1.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (

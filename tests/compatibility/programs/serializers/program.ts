@@ -37,8 +37,8 @@ export const serializersProgram: ThirdPartyProgram = {
 };
 
 /**
- * Builds one case per schema format. `given` is the registry's URL. If it is null, the cases start their own cluster,
- * because the cluster shared by the other programs has no registry.
+ * Builds one test case per schema format. `given` is the URL of a schema registry. If it is null, the cases start a
+ * separate cluster that has a registry.
  */
 function casesOf(all: readonly Serializer[], given: string | null): readonly ProgramTestCase[] {
   let registry: Promise<TestCluster> | null = null;

@@ -1,4 +1,4 @@
-// kafka-acls against a cluster with the StandardAuthorizer.
+// Cases for kafka-acls, on a cluster with the StandardAuthorizer.
 
 import { sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';

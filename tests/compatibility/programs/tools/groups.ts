@@ -1,5 +1,5 @@
-// Cases for kafka-consumer-groups with every reset mode, kafka-groups, kafka-share-groups and
-// kafka-console-share-consumer.
+// Cases for kafka-consumer-groups (including every reset mode), kafka-groups, kafka-share-groups and the share consumer
+// tools.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

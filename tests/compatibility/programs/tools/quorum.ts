@@ -1,5 +1,5 @@
-// Cases for dynamic voters (KIP-853) in kafka-features and kafka-metadata-quorum: upgrading kraft.version, and refused
-// changes. They must run last, because kraft.version cannot be downgraded.
+// Cases for dynamic voters (KIP-853) with kafka-features and kafka-metadata-quorum. They upgrade kraft.version and try
+// changes that must be refused. These cases must run last, because kraft.version cannot be downgraded.
 
 import { retry } from '../../kafka-opens/wire.ts';
 import { keepMatchingLines, sortLines } from '../normal.ts';
@@ -26,8 +26,8 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
     {
       name: 'features: kraft.version 1, and what then is refused',
       run: async () => {
-        // Retry the dry run until it succeeds, because voters report their supported kraft.version to a new leader only
-        // after a fetch timeout.
+        // Retry the dry run until it succeeds. The quorum leader refuses the upgrade until every voter has reported its
+        // supported kraft.version, which can take one fetch timeout after an election.
         const dry = await retry('an upgrade that could be', async () => {
           const out = await any('features', 'upgrade --feature kraft.version=1 --dry-run');
           expectMatch(out, /exit code 0/);

@@ -101,7 +101,8 @@ export function createTopicToolCases(tools: KafkaCliTools): readonly ProgramTest
       name: 'get-offsets: latest, earliest, local, tiered, by time',
       run: async () => {
         const answers = [];
-        // Skip -3 (the maximum timestamp), whose offset differs from run to run.
+        // Skip `--time -3` (the record with the maximum timestamp), because that record's offset differs from run to
+        // run.
         for (const time of ['-1', '-2', '-4', '-5', '0'])
           answers.push(`${time}:\n${await ok('get-offsets', `--topic orders --time ${time}`)}`);
         answers.push(await ok('get-offsets', '--topic-partitions orders:0-2 --exclude-internal-topics'));

@@ -1,4 +1,4 @@
-// Confluent's serializers for JavaScript. See ../program.ts for the arguments.
+// A test program that uses Confluent's serializers for JavaScript. See ../program.ts for its arguments.
 
 import { readFileSync } from 'node:fs';
 import { create, createFileRegistry } from '@bufbuild/protobuf';

@@ -1,4 +1,4 @@
-// The schema registry client commonly used with kafkajs. See ../program.ts for the arguments.
+// A test program that uses @kafkajs/confluent-schema-registry. See ../program.ts for its arguments.
 
 import { readFileSync } from 'node:fs';
 import { SchemaRegistry, SchemaType } from '@kafkajs/confluent-schema-registry';
