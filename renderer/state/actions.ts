@@ -47,7 +47,10 @@ export class ClusterActions {
   readonly #notices: Notifier;
   readonly #showsFaults: () => boolean;
 
-  /** `showsFaults` returns whether the current screen lists the active faults, with its own Heal button. */
+  /**
+   * `showsFaults` returns true if the current screen already has a Heal button for each fault. The notice about a new
+   * fault then omits its own Heal button.
+   */
   constructor(bridge: Bridge, notices: Notifier, showsFaults = () => false) {
     this.#showsFaults = showsFaults;
     this.#bridge = bridge;
@@ -80,8 +83,8 @@ export class ClusterActions {
   }
 
   /**
-   * Cancels the replica moves for adding or removing a broker, or dismisses their failure. Completed moves are not
-   * reverted.
+   * Cancels the reassignments that were started for adding or removing a broker. If they have already failed, it clears
+   * the error. Completed reassignments are not reverted.
    */
   async cancelMoves(): Promise<void> {
     await this.#requestOrNotify('broker.cancelMoves', {}, 'The replica moves could not be stopped');
@@ -99,8 +102,8 @@ export class ClusterActions {
   }
 
   /**
-   * Adds a fault that holds the next matching message. It shows no notice on success, because the Requests screen
-   * displays the hold.
+   * Adds a fault that intercepts and holds the next matching protocol message. There is no success notice, because the
+   * Requests screen lists held messages.
    */
   async holdMessage(fault: MessageHold): Promise<void> {
     await this.#requestOrNotify('fault.add', { fault }, 'The message could not be held');

@@ -1,5 +1,5 @@
-// Reads the preferences and schemas that earlier versions kept in localStorage, so that they carry over. The old keys
-// are left in place for those versions. A marker prevents a second import, which would restore deleted schemas.
+// Imports the preferences and schemas that earlier versions stored in localStorage. The old keys are left in place for
+// those versions. A marker key prevents a second import, which would restore schemas that the user has deleted.
 
 import * as v from 'valibot';
 import type { PreferenceImport } from './preference-store.svelte.ts';
@@ -24,7 +24,7 @@ export function readBrowserPreferences(page: {
     }
     return entries.size === 0 ? null : { entries, done: () => localStorage.setItem(markerKey, 'true') };
   } catch {
-    // The browser blocks its storage, so earlier versions saved nothing there.
+    // The browser blocks localStorage, so there is nothing to import.
     return null;
   }
 }

@@ -54,7 +54,7 @@ test('a burst of events keeps its key when more events are added', () => {
   expect(grown?.key).toBe(alone?.key);
 });
 
-test("reports each event's delay since the preceding fault, even when faults are filtered out", () => {
+test("reports an event's delay since the preceding fault even if the filter hides the fault", () => {
   const bursts = groupIntoBursts(
     [testEvent(0, 100, killed), testEvent(1, 712, elected(0, 1))],
     new Set(['leader'] as const),
@@ -68,7 +68,7 @@ test('reports no delay for an event long after the last fault', () => {
   ).toBeNull();
 });
 
-test('counts a crash as a fault, but not the exit of a killed process', () => {
+test("counts a broker crash as a fault, but does not count a killed broker's exit as a second fault", () => {
   const exit: JournalEntry = {
     kind: 'process.exited',
     brokerId: 2,

@@ -8,7 +8,7 @@ import { type EventFamily, eventFamilyOf } from '../../main/rehearsal/timeline/j
 const burstGapMs = 150;
 /** A longer gap for client errors and denied votes, which repeat at the retry interval. */
 const retryGapMs = 1_500;
-/** Events up to this long after a fault are shown with the time since that fault. */
+/** The UI shows the time since a fault only for events that occur within this window after it. */
 export const faultTimingWindowMs = 30_000;
 
 /**
@@ -36,7 +36,8 @@ export function groupIntoBursts(
   shown: ReadonlySet<EventFamily>,
 ): readonly EventBurst[] {
   const bursts: GrowingBurst[] = [];
-  // Event kinds interleave (a new leader, its ISR, the next leader), so keep one open burst per grouping key.
+  // The latest burst for each grouping key. Several bursts can grow at once, because events of different kinds
+  // interleave.
   const open = new Map<string, GrowingBurst>();
   const faults = new LatestFaultTracker();
   for (const event of events) {
@@ -71,7 +72,10 @@ export class LatestFaultTracker {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
 
-  /** Returns the latest fault before `event`. If `event` is itself a fault, later calls return it. */
+  /**
+   * Returns the latest fault that precedes `event`. It also records `event` if that is a fault, so pass every event in
+   * order.
+   */
   before(event: JournalEvent): JournalEvent | null {
     const newest = this.#newest;
     if (this.isFault(event.entry)) this.#newest = event;

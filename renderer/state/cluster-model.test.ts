@@ -4,7 +4,7 @@ import { journalEventsKeptMax } from '../../main/contract/views.ts';
 import { buildClusterModel, applyDelta } from './cluster-model.ts';
 import { testEvent, testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
 
-test('sorts partitions by number, and user topics before drill, lab and internal topics', () => {
+test('sorts partitions by number and lists user topics first', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
   const topics = [testTopic('__consumer_offsets', 1, true), ...names.map((name) => testTopic(name, 1))];
   const model = buildClusterModel(testClusterView({ topics }));
@@ -100,7 +100,7 @@ test('sorts partitions that arrive out of order', () => {
   expect(model.partitions.get('x')?.map((partition) => partition.partition)).toEqual([0, 1, 2]);
 });
 
-test('keeps only the newest eventsMax events', () => {
+test('drops the oldest event when the event limit is exceeded', () => {
   const events = Array.from({ length: journalEventsKeptMax }, (_, index) =>
     testEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );

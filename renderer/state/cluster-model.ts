@@ -56,7 +56,10 @@ export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterMod
   };
 }
 
-/** Merges new events in time order. Processes report separately, so new events can be older than known ones. */
+/**
+ * Merges new events in time order and keeps the newest `journalEventsKeptMax`. Each process reports separately, so a
+ * new event can be older than a known one.
+ */
 function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEvent[]): readonly JournalEvent[] {
   const earliest = Math.min(...added.map(eventTimeMs));
   let settled = known.length;
@@ -163,8 +166,8 @@ function byGroup(a: GroupView, b: GroupView): number {
 }
 
 /**
- * Returns a sort key that puts the topics and groups of drills and labs last. They are kept for inspection and must not
- * push the user's own off the screen.
+ * Returns a sort key for a topic or group name. Names created by drills and labs sort last, so that they do not push
+ * the user's own topics and groups off the screen.
  */
 export function nameSortKey(name: string): string {
   return `${isDrillOrLabResource(name) ? '\uffff' : ''}${name}`;

@@ -20,7 +20,7 @@ export class ClusterState {
   model = $state.raw<ClusterModel | null>(null);
   connection = $state.raw<ConnectionState>({ phase: 'connecting' });
   paused = $state(false);
-  /** Number of deltas received since the view was paused. */
+  /** Number of cluster updates received since the view was paused. */
   heldBack = $state(0);
   /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
   nowMs = $state(performance.now());
@@ -94,7 +94,10 @@ export class ClusterState {
     return this.ageMs > staleAfterMs + betweenMs ? 'stale' : 'live';
   }
 
-  /** Time to add to the engine's timestamps to bring them up to date: the data's age while live, otherwise 0. */
+  /**
+   * The time to add to the engine's timestamps to estimate their current value. It is the age of the data while the
+   * view is live, and 0 otherwise.
+   */
   get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;
   }
@@ -119,7 +122,7 @@ export class ClusterState {
       this.snapshotProblem = null;
       this.#execute(this.#sync.snapshot(number, view));
     } catch (error) {
-      // A reconnect requests a snapshot anyway, so only retry failures that occur while connected.
+      // Retry only while connected. After a disconnect, reconnecting requests a new snapshot anyway.
       if (!this.connected) return;
       this.snapshotProblem = errorMessage(error);
       setTimeout(() => {

@@ -20,7 +20,7 @@ test('the cluster is degraded if under-replicated, and unavailable without a con
   ).toBe('unavailable');
 });
 
-test('the cluster is unavailable with a leaderless partition, even if the engine reports only degraded', () => {
+test('a leaderless partition makes the cluster unavailable even if the engine reports it as degraded', () => {
   const partitions = [testPartition('orders', 0, { leader: -1 })];
   expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded' })))).toBe('degraded');

@@ -1,5 +1,5 @@
-// The overall status of the cluster. The engine reports whether it is running. Its health is computed from the same
-// brokers and partitions as the partition matrix, so that the two always agree.
+// Computes the overall status of the cluster. The engine reports whether the cluster is running. Health is derived here
+// from the same data as the partition matrix, so that the status never contradicts the matrix.
 
 import { isBrokerUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
@@ -7,8 +7,10 @@ import type { ClusterModel } from './cluster-model.ts';
 import { summarizePartitions } from './matrix-rows.ts';
 
 /**
- * `unavailable`: some reads, writes or metadata changes fail because a leader or in-sync replicas are missing.
- * `unreachable`: no broker of an external cluster responds, and the page shows the last known state.
+ * The engine's cluster states, plus two that the page derives:
+ * - `unavailable`: the controller or a partition leader is missing, or a partition has too few in-sync replicas for
+ *   acks=all.
+ * - `unreachable`: no broker of an external cluster responds, so the page shows the last known state.
  */
 export type ClusterStatus = ClusterView['state'] | 'unavailable' | 'unreachable';
 
@@ -27,7 +29,8 @@ export function clusterStatus(model: ClusterModel): ClusterStatus {
 }
 
 /**
- * An external cluster may not permit describing its quorum, so an unknown leader does not imply a missing controller.
+ * Whether the cluster is known to have no active controller. For an external cluster, an unknown quorum leader is not
+ * enough, because the user may lack permission to describe the quorum.
  */
 export function lacksController({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): boolean {
   return external === null ? quorum.leaderId === null : external.isControllerSilent === true;

@@ -47,7 +47,7 @@ export class DrillDrafts {
     const before = this.all.get(name);
     const { problems, summary } = tooLong(source) ?? (await this.#check(source));
     const draft = { source, problems, summary: summary ?? before?.summary ?? null };
-    // Discard the validation result if the source was edited in the meantime. The newer source is validated separately.
+    // Store the validation result only if the source is unchanged. A newer source gets its own validation.
     if (this.all.get(name)?.source === source) this.#set(name, draft);
     return draft;
   }

@@ -7,8 +7,8 @@ import { DrillDrafts } from './drill-drafts.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 
 /**
- * The maximum numbers of samples and timeline marks kept for an incident. An incident can run for a long time, so older
- * ones are dropped.
+ * Limits on the chart samples and timeline marks kept for an on-call incident. An incident can run for a long time, so
+ * the oldest are dropped.
  */
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
@@ -44,7 +44,7 @@ export class DrillFeed {
     try {
       const { current } = await this.#link.bridge.request('drill.runs', {});
       if (current !== null) this.run = current;
-      // The run ended while the page was disconnected.
+      // The engine has no current run, so the run shown here ended while the page was disconnected.
       else if (this.run !== null) this.run = { ...this.run, isOver: true };
     } catch {
       // The connection was lost again. The request is repeated on reconnect.
@@ -64,7 +64,7 @@ export class DrillFeed {
     this.run = {
       ...progress,
       steps: [...known.steps.slice(0, from), ...progress.steps],
-      // Requested and pushed samples may overlap, so skip the known ones.
+      // A push can repeat samples that the page already has, so append only the newer ones.
       samples: [...kept, ...progress.samples.filter((sample) => sample.atMs > newest)],
       marks: mergeClientMarks(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
     };

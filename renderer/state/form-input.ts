@@ -4,19 +4,22 @@ import * as v from 'valibot';
 
 export type FormValues = Readonly<Record<string, unknown>>;
 
-/** A larger value, such as a pasted file, is not stored. The preferences are limited and rewritten at every change. */
+/**
+ * The maximum length of a stored form value, in characters of JSON. Larger values are skipped, because the preferences
+ * have a size limit and are rewritten on every change.
+ */
 const valueLengthMax = 256 * 1024;
 
 const secretPatterns = [
-  // A secret's name followed by a value, as in a config line, a variable, JSON or YAML.
+  // Matches a secret's name followed by `=` or `:`, such as `password=` or `"apiKey":`.
   /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas\.config|user\.info|authorization|(?:api|access|private|\.)[-_]?key)["']?\s*[=:]/i,
   // The short names `pass`, `pw` and `pwd` match only if no letter precedes them, so that `bypass=true` is not treated
   // as a secret.
   /(?<![a-z])(?:pass|pwd?)["']?\s*[=:]/i,
   /[A-Z]_(?:KEY|AUTH)=/,
-  // A command-line option.
+  // Matches a command-line option that takes a secret, such as `--password`.
   /(?:^|\s)--?[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|token|(?:api|access|secret)-?key|(?<![a-z])(?:pass|pwd))\s/i,
-  // A user and a password, in a URL or as an option.
+  // Matches `user:password` in a URL or after `-u` or `--user`.
   /:\/\/[^\s/:@]{0,200}:[^\s/@]{1,200}@|\s(?:-u|--user)[\s=]\S{1,200}:/,
   /PRIVATE KEY-----/,
 ];

@@ -1,6 +1,6 @@
-// Writes generated messages, with one run per topic. The page requests one batch at a time, and the engine delays each
-// response to pace the run. Timer throttling in a hidden tab therefore cannot slow a run down, and a run stops when the
-// page closes.
+// Writes generated messages to topics, with at most one run per topic. The page requests one batch at a time, so a run
+// stops when the page closes. The engine sets the pace by delaying its responses, because browsers throttle timers in
+// hidden tabs.
 
 import type { Bridge, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';

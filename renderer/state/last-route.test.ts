@@ -20,7 +20,7 @@ test('dialogs, message filters and oversized addresses are not reopened', () => 
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
 });
 
-test('does not reopen a route whose cluster was deleted, or that was saved when the app was started with a different cluster', () => {
+test('a route is not reopened if its cluster no longer exists or is no longer the default', () => {
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });

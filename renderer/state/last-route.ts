@@ -1,5 +1,5 @@
-// The cluster and screen that were open last, which the app reopens when it is started without an address. Pure, and
-// shared with the desktop shell.
+// Decides which route is remembered, and whether it is reopened when the app starts without a URL. The desktop shell
+// also uses this module.
 
 import * as v from 'valibot';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -7,8 +7,8 @@ import { readRoute, type Route, writeRoute } from './route.ts';
 
 export const lastRouteEntry = 'lastRoute';
 /**
- * The stored last route. `home` identifies the cluster that the app was started with, because a hash without a
- * workspace id refers to that cluster.
+ * The last route as it is stored. A hash without a workspace id refers to the cluster that the app was started with, so
+ * `home` records that cluster's data directory.
  */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
@@ -26,8 +26,8 @@ export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute
   const bare = writeRoute({ ...route, path: [], query: {} });
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => !transientParameters.has(name)));
   const full = writeRoute({ ...route, query });
-  // For the Messages screen, remember only the screen. It restores its own topic and query, because only that screen
-  // knows whether the user confirmed the filter expression.
+  // Drop the path and query of an oversized URL and of the Messages screen. The Messages screen restores its own query,
+  // because it must not restore a filter expression that the user never confirmed.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
   return { hash, home: homeOf(workspaces) };
 }

@@ -32,7 +32,7 @@ test('lists each topic above its partitions and hides internal topics by default
   expect(keys({ showInternal: true })).toContain('__consumer_offsets-0');
 });
 
-test('hides the partitions of a collapsed topic unless a filter is set', () => {
+test('hides the partitions of a collapsed topic unless a text filter is set', () => {
   const folded = new Set(['orders']);
   expect(keys({ folded })).toEqual(['orders', 'payments', 'payments-0']);
   expect(keys({ folded, filter: 'orders-1' })).toEqual(['orders', 'orders-1']);
@@ -103,6 +103,6 @@ test('the empty-list message names the text filter and the health filter', () =>
   expect(emptyListTitle('partition', '', 'offline')).toBe('Every partition has a leader');
 });
 
-test('the partition total accounts for the hidden internal partitions, which the brokers also count', () => {
+test('partitionTotalText shows "6 of 56" when some partitions are hidden', () => {
   expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 of 56', '56']);
 });

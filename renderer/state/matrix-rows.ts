@@ -25,8 +25,8 @@ export function emptyListTitle(kind: 'topic' | 'partition', filter: string, cond
 }
 
 /**
- * Formats the number of partitions for the "All" filter. While internal topics are hidden, it adds the total, because
- * the brokers' leader counts and the other filters include them.
+ * Formats the partition count on the "All" filter, for example `6 of 56` while internal topics are hidden. The total is
+ * shown because other counts on the screen include internal partitions.
  */
 export function partitionTotalText(shown: number, total: number): string {
   return shown === total ? formatCount(total) : `${formatCount(shown)} of ${formatCount(total)}`;
@@ -47,7 +47,8 @@ export function buildReplicaMatrixRows(
   const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // Hidden internal topics are still shown when they match the text filter or a health filter is selected.
+    // Skip a hidden internal topic, unless a health filter is selected or its name contains the first word of the text
+    // filter.
     if (
       topic.internal &&
       !choice.showInternal &&
@@ -61,7 +62,7 @@ export function buildReplicaMatrixRows(
         words.every((word) => names(topic.topic, partition.partition).includes(word)),
     );
     if (matching.length === 0 && (words.length > 0 || choice.condition !== 'all')) continue;
-    // Expand collapsed topics while a filter is set, so that matches are visible.
+    // Expand collapsed topics while a text filter is set, so that matches are visible.
     const folded = choice.folded.has(topic.topic) && words.length === 0;
     rows.push({ kind: 'topic', key: topic.topic, topic, folded });
     if (folded) continue;
@@ -73,8 +74,8 @@ export function buildReplicaMatrixRows(
 }
 
 /**
- * Returns a key that changes when the topics, their partition counts or their replication factors change. Unless a
- * health filter is selected, the rows need recomputing only when this key changes.
+ * Returns a key that changes when topics, partition counts or replication factors change. The matrix uses it to avoid
+ * rebuilding its rows on every cluster update.
  */
 export function matrixStructureKey(
   topics: readonly TopicView[],
@@ -176,8 +177,8 @@ export type TopicSummary = {
 };
 
 /**
- * Summaries cached by partition list, which keeps its identity until a partition changes. Several components on every
- * screen need the summary after each push.
+ * Caches each topic's summary, because several components need it after every cluster update. The cache key is the
+ * partition list, which is replaced whenever one of its partitions changes.
  */
 const summaries = new WeakMap<readonly PartitionView[], TopicSummary>();
 

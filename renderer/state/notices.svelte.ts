@@ -88,8 +88,8 @@ export class Notices {
 }
 
 /**
- * Shows notices for one cluster's page. When the user leaves the page, its notices with actions are removed, because an
- * action could target the wrong cluster or open a confirmation that is not displayed. Notices that arrive later are
+ * Shows the notices of one cluster's page. Leaving the page removes its notices that have a button, because the button
+ * could act on the wrong cluster or open a confirmation that is not displayed. Notices that arrive after leaving are
  * prefixed with the cluster's name.
  */
 export class ClusterNotices implements Notifier {
@@ -121,7 +121,7 @@ export class ClusterNotices implements Notifier {
   leave(): void {
     this.#hasLeft = true;
     this.#all.withdraw(({ action }) => this.#undoActions.has(action));
-    // A hovered notice that is removed with the page fires no pointer-leave event, so resume automatic dismissal here.
+    // Resume automatic dismissal. If the hovered notice was just removed, no pointer-leave event will do so.
     this.#all.hold(false);
   }
 

@@ -62,7 +62,7 @@ test("leaving a cluster's page removes its undo notices, and later notices name 
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
   shop.done('5 of 5 messages written to b.', back);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
-  // Leaving the page resumed automatic dismissal, so the success notices expire.
+  // The success notices expire, because `leave()` cancelled the earlier `hold(true)`.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });

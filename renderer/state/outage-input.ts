@@ -1,4 +1,5 @@
-// Converts the live cluster model into the input of the outage prediction, for the previews of kills and cuts.
+// Converts the live cluster model into input for the outage predictor, which previews the effect of killing a broker or
+// cutting the network.
 
 import type { OutageCluster } from '../../main/contract/outage/outage-cluster.ts';
 import type { ClusterModel } from './cluster-model.ts';
@@ -6,9 +7,11 @@ import { brokerStatus } from './matrix-rows.ts';
 import { quorumVoterIds } from './quorum-voters.ts';
 
 /**
- * Builds the outage prediction's input from the cluster model. The model includes neither eligible leader replicas nor
- * `unclean.leader.election.enable`. For a partition that loses its whole ISR while another replica is alive, the
- * prediction is therefore "unknown". The Health screen reads both values and can predict that case.
+ * Builds the outage predictor's input from the cluster model.
+ *
+ * The model lacks eligible leader replicas and `unclean.leader.election.enable`. The prediction is therefore "unknown"
+ * for a partition that loses its whole ISR but keeps another replica. The Health screen fetches both values, so it can
+ * predict that case.
  */
 export function toOutageInput(model: ClusterModel): OutageCluster {
   const brokers = model.brokers.map((broker) => ({
@@ -24,8 +27,8 @@ export function toOutageInput(model: ClusterModel): OutageCluster {
     voters: quorumVoterIds(model).map((id) => ({ id, isCaughtUp: isRunning(id) })),
     topics: [...model.partitions].map(([name, partitions]) => ({
       name,
-      // Each leader reports min.insync.replicas capped at its partition's replica count, so take the largest value as
-      // the topic's setting.
+      // Use the largest value that any partition reports. Each leader caps min.insync.replicas at its partition's
+      // replica count, so a smaller value may not be the topic's setting.
       minInSyncReplicas: partitions.reduce((most, { inSyncMin = 0 }) => Math.max(most, inSyncMin), 0) || null,
       allowsUncleanElection: null,
       partitions: partitions.map(({ partition, leader, replicas, inSyncReplicas }) => ({

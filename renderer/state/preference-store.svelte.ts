@@ -41,8 +41,8 @@ export class PreferenceStore {
   readonly #changed = new Set<string>();
   #isConnected = false;
   /**
-   * Whether the stored preferences were read successfully. Nothing is written until then, since a list derived from the
-   * defaults would replace the stored list.
+   * Whether the stored preferences were read successfully. Nothing is written before that. Otherwise, adding one item
+   * to a list that has not loaded would overwrite the stored list.
    */
   #wasRead = false;
   #resolveLoaded = (): void => undefined;
@@ -135,7 +135,7 @@ export class PreferenceStore {
     if ('code' in stored) return;
     this.#wasRead = true;
     let isStored = await this.flush();
-    // Write one at a time, because there can be more entries than the link allows requests in flight.
+    // Write the imported entries one at a time, to stay below the engine connection's limit on in-flight requests.
     for (const [name] of adopted) isStored = (await this.#write(name)) && isStored;
     if (isStored && stored.isPersistent) imported?.done();
   }

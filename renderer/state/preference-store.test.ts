@@ -95,7 +95,7 @@ test('importing localStorage values neither replaces stored preferences nor rest
   expect(new SavedSchemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
 });
 
-test('an app without persistent storage applies localStorage values but does not mark them as imported', async () => {
+test('without persistent storage, localStorage values are applied but not marked as imported', async () => {
   const browser = oldBrowser();
   expect(new Preferences(await fakeEngine(false).openPage(readBrowserPreferences(browser))).theme).toBe('dark');
   expect(readBrowserPreferences(browser)).not.toBeNull();

@@ -1,4 +1,4 @@
-// Display preferences, stored by the app.
+// The app-wide preferences, such as appearance, course progress and recent message filters.
 
 import * as v from 'valibot';
 import { setTimeZoneSource, type TimeZone } from '../text/time-zone.ts';
@@ -63,7 +63,7 @@ export class Preferences {
     this.#store.set('reduceMotion', value);
   }
 
-  /** Whether the user has followed or dismissed the invitation to the first drill. */
+  /** Whether the welcome banner, which suggests a first drill, no longer needs to be shown. */
   get welcomed(): boolean {
     return this.#store.get('welcomed', v.boolean(), false);
   }
@@ -79,7 +79,10 @@ export class Preferences {
     this.#store.set('course.step', id);
   }
 
-  /** Each step has its own entry, so that two open pages do not overwrite each other's progress. */
+  /**
+   * Whether the user has completed a course step. Each step is stored as a separate preference, so that two open pages
+   * do not overwrite each other's progress.
+   */
   isCourseStepDone(id: string): boolean {
     return this.#store.get(`course.done.${id}`, v.boolean(), false);
   }
@@ -118,7 +121,8 @@ export class Preferences {
     query.addEventListener('change', () => {
       this.systemDark = query.matches;
     });
-    // Run before the components' effects, which read the theme's colors from the document to draw on canvases.
+    // Use `$effect.pre` so that the theme is set before the components' effects run. Those that draw on a canvas read
+    // their colors from the document.
     $effect.pre(() => {
       document.documentElement.dataset['theme'] = this.resolvedTheme;
       document.documentElement.dataset['density'] = this.density;

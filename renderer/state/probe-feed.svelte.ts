@@ -37,7 +37,7 @@ export class ProbeFeed {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;
       if (current !== null) this.current = current;
-      // The probe ended while the page was disconnected.
+      // The engine has no current probe, so the probe shown here ended while the page was disconnected.
       else if (this.current !== null) this.current = { ...this.current, isOver: true };
     } catch {
       // The connection was lost again. The request is repeated on reconnect.

@@ -33,7 +33,8 @@ export class ProductionGuard {
       bridge: {
         ...link.bridge,
         request: async (endpoint, input) => {
-          // Read untracked. Otherwise an effect that sends a request would rerun on every update of the cluster list.
+          // Read the name without tracking it. Otherwise an effect that sends a request would rerun on every update of
+          // the cluster list.
           const cluster = untrack(this.#guardedName);
           if (cluster !== null && endpointEffect(endpoint, input) === 'loss')
             await this.#confirm(cluster, endpoint, input);

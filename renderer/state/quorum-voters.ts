@@ -1,12 +1,13 @@
-// Returns the ids of all metadata quorum voters, including those that are down, since a majority is counted over all.
+// Lists the ids of all metadata quorum voters. Voters that are down are included, because they count toward the size of
+// a majority.
 
 import type { ClusterModel } from './cluster-model.ts';
 
 export function quorumVoterIds({ brokers, facts }: Pick<ClusterModel, 'brokers' | 'facts'>): readonly number[] {
   const { nodes } = facts.quorum;
   const voting = nodes.filter(({ role }) => role !== 'observer').map(({ id }) => id);
-  // An external cluster reports all its voters. In a local cluster each running node reports only itself, so the voters
-  // that are down are added below.
+  // An external cluster reports all its voters. A local cluster reports only its running nodes, so the voters that are
+  // down are added below.
   if (facts.external !== null) return voting;
   const silent = brokers.filter(({ id, isAdded }) => isAdded !== true && !nodes.some((node) => node.id === id));
   return [...voting, ...silent.map(({ id }) => id)];

@@ -1,4 +1,4 @@
-// Reopens the last route when the page was loaded without an address, and keeps the remembered route current.
+// Reopens the last route when the page is loaded without a URL hash, and stores every later route.
 
 import { untrack } from 'svelte';
 import { lastRouteEntry, lastRouteSchema, routeToRemember, routeToReopen } from './last-route.ts';
@@ -8,7 +8,7 @@ import type { WorkspacesState } from './workspaces.svelte.ts';
 
 /** Reopens the last route and keeps it stored. Call it during component initialization. */
 export function rememberRoute(router: Router, store: PreferenceStore, workspaces: WorkspacesState): void {
-  // The workspace list changes every second, so make the effect depend only on whether it has loaded.
+  // The effect below depends on this flag instead of the workspace list, which changes every second.
   const isReady = $derived(store.isLoaded && workspaces.list !== null);
   let isFirstRun = true;
   $effect(() => {
@@ -16,7 +16,8 @@ export function rememberRoute(router: Router, store: PreferenceStore, workspaces
     if (!isReady) return;
     untrack(() => {
       const all = workspaces.list?.workspaces ?? [];
-      // The hash is empty only if the page was opened without an address and the user has not navigated since.
+      // Reopen the last route only if the URL has no hash, that is, if the user has neither followed a link nor
+      // navigated yet.
       if (isFirstRun && location.hash === '') {
         const last = routeToReopen(store.get(lastRouteEntry, lastRouteSchema, null), all);
         if (last !== null) router.reopen(last);

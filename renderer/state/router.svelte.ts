@@ -38,7 +38,10 @@ export class Router {
     history.replaceState(null, '', writeRoute(this.route));
   }
 
-  /** Replaces the whole route without adding a history entry. Its query counts as untrusted, like that of a link. */
+  /**
+   * Replaces the whole route without adding a history entry. The query parameters are not marked as set by the user
+   * (see `isChosen`).
+   */
   reopen(route: Route): void {
     this.route = route;
     history.replaceState(null, '', writeRoute(route));
@@ -52,7 +55,7 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // Record only the changed parameters. The others may still come from an untrusted link.
+    // Mark only the changed parameters as set by the user. The others may still come from an untrusted link.
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
@@ -60,7 +63,10 @@ export class Router {
     history.replaceState(null, '', writeRoute(this.route));
   }
 
-  /** Whether a query parameter is empty or was set on this page. Otherwise it came from a link and is untrusted. */
+  /**
+   * Whether a query parameter can be trusted: it is empty, or its value was set through `setQuery`. Any other value may
+   * come from a link.
+   */
   isChosen(name: string): boolean {
     const value = this.query(name);
     return value === '' || this.#chosen[name] === value;

@@ -4,7 +4,10 @@
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
-/** The replicas to reassign: those of the named topics, optionally with a proposed plan, or all on one broker. */
+/**
+ * The subject of the reassignment dialog: either some topics, optionally with proposed moves, or all replicas on one
+ * broker.
+ */
 export type ReassignmentDialogTarget =
   { readonly topics: readonly string[]; readonly moves?: readonly ReplicaMove[] } | { readonly offBroker: number };
 
@@ -27,7 +30,7 @@ export class ClusterUiState {
   addBrokerOpen = $state(false);
   /** The broker for which the removal confirmation is open. */
   brokerToRemove = $state<number | null>(null);
-  /** The broker for which the dialog that adds an `error` fault is open. */
+  /** The id of the broker for which ErrorFaultDialog is open, or null if it is closed. */
   brokerToFail = $state<number | null>(null);
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);

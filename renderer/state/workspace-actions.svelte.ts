@@ -72,8 +72,8 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // Sends a request and throws if it is refused, so that the calling dialog can display the error. `stopAndDeleteData`,
-  // `reset` and `delete` also throw.
+  // Sends a request. A refusal is thrown instead of being shown as a notice, so that the calling dialog can display it.
+  // `stopAndDeleteData`, `reset` and `delete` behave the same way.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);

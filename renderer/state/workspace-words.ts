@@ -6,8 +6,8 @@ import type { StatusStyle } from './status-styles.ts';
 import { clusterStatusStyles } from './status-styles.ts';
 
 /**
- * Whether stopping the workspace deletes its data. This applies to the initial cluster if it was started without a data
- * directory. Other ephemeral clusters keep their data until the app exits.
+ * Whether stopping the workspace deletes its data. That happens only to the cluster that the app was started with, and
+ * only if it is ephemeral. Other ephemeral clusters keep their data until the app exits.
  */
 export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
   return ephemeral && isHome;
@@ -105,7 +105,10 @@ export function workspaceActionDisabledReason(
 ): string | null {
   const { state, figures, runBy, isAdopted } = workspace;
   const runs = figures !== null;
-  /** Connecting to an unresponsive address can take a while, so a starting workspace also counts as in use. */
+  /**
+   * A workspace that is still starting counts as in use. Connecting to an unresponsive address can keep it in that
+   * state for a while.
+   */
   const isTaken = runs || state === 'starting';
   if (workspace.clone === 'building') return 'is being cloned';
   if (workspace.clone === 'incomplete' && verb !== 'delete') return 'the clone is incomplete';

@@ -1,4 +1,7 @@
-<!-- The result of importing a configuration: the choice of profile, what was filled in, and what was not used. -->
+<!--
+  Shows the result of importing a client configuration: a profile selector, the fields that were filled in, and the
+  unused settings.
+-->
 <script lang="ts">
   import { plural } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';

@@ -42,7 +42,7 @@
   const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());
 
-  // Only a new connection's input is remembered, and none of its passwords, tokens, keys or certificates.
+  // Remember the input only for a new connection. Passwords, tokens, keys and certificates are never remembered.
   const memory =
     draft.before !== null
       ? null
@@ -81,7 +81,7 @@
    * joined into a comma-separated address list.
    */
   async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
-    // A configuration is read untrimmed, because YAML depends on the indentation of its first line.
+    // Keep the untrimmed text for parsing, because YAML depends on the indentation of its first line.
     const text = event.clipboardData?.getData('text') ?? '';
     const pasted = text.trim();
     if (!/[\r\n={]|: /.test(pasted)) return;

@@ -1,4 +1,6 @@
-<!-- Shows the stages of a connection test as they finish. A failed stage has advice and config lines to copy. -->
+<!--
+  Shows the stages of a connection test as they finish. A failed stage can include advice and config lines to copy.
+-->
 <script lang="ts">
   import {
     explainNoBrokersFound,
@@ -33,7 +35,7 @@
     'registry-login': 'Its login',
   };
   const lost = $derived(report?.brokers.filter(({ reachable }) => !reachable).map(({ id }) => id) ?? []);
-  /** Whether the schema registry checks failed at every address. */
+  /** Whether every schema registry address failed the connection test. */
   const isRegistryLost = $derived.by(() => {
     const ofRegistry = steps.filter(({ stage }) => stage.startsWith('registry'));
     const lostAt = ofRegistry.filter(({ outcome }) => outcome === 'failed').map(({ target }) => target);

@@ -22,8 +22,8 @@
   const { workspaceActions } = getPage();
   const { id, name, connect, figures } = untrack(() => workspace);
 
-  // This form reuses `RegistryDraft`, because Connect has the same login settings as a schema registry. Map Connect's
-  // secret names to the names that the draft uses.
+  // Kafka Connect has the same login settings as a schema registry, so this form reuses `RegistryDraft`. This table
+  // maps Connect's secret names to the registry's.
   const secretNames = { password: 'registryPassword', privateKey: 'registryKey' } as const;
   const service = new RegistryDraft(connect?.settings, connect?.secrets.map((secret) => secretNames[secret]) ?? []);
   const keyStores = new ConnectionDraft(null, (endpoint, input) => workspaceActions.request(endpoint, input));

@@ -1,6 +1,6 @@
 <!--
-  Creates a cluster from a dropped project file. A page cannot open the schema and seed files that the project file
-  names, so they are dropped with it or chosen here.
+  Creates a cluster from a dropped project file. A browser page cannot open files by path, so the user must also drop
+  or choose the schema and seed files that the project refers to.
 -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
@@ -40,7 +40,10 @@
 
   const baseName = (path: string): string => path.replace(/^.*[\\/]/, '');
 
-  /** A dropped file has no directory, so it is used only if its name matches exactly one path. */
+  /**
+   * Finds the dropped file for a path in the project file. Browsers reveal only a dropped file's name, so nothing is
+   * returned if several paths end in that name.
+   */
   function droppedFor(path: string): File | undefined {
     const isUnique = paths.filter((each) => baseName(each) === baseName(path)).length === 1;
     return isUnique ? project.others.find((file) => file.name === baseName(path)) : undefined;

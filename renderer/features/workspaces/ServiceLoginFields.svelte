@@ -12,9 +12,9 @@
     service: RegistryDraft;
     /** The name of the service, which most field labels start with. */
     noun: string;
-    /** Opens the key stores that the user chooses. */
+    /** The connection form's state. It is used here only to open key stores. */
     draft: ConnectionDraft;
-    /** Whether to offer the ids with which Confluent Cloud routes a token. */
+    /** Whether to show Confluent Cloud's "Logical cluster" and "Identity pool" fields for token logins. */
     hasCloudIds?: boolean;
   };
   const { service, noun, draft, hasCloudIds = false }: Props = $props();

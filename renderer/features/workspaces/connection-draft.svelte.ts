@@ -106,10 +106,13 @@ export class ConnectionDraft {
     this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
   );
   readonly asksForPlainText = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
-  /** The secrets to update. An empty field keeps its saved value, and removing the certificate also removes its key. */
+  /**
+   * The secrets to update. An empty field keeps its saved value. Removing the client certificate also removes its
+   * private key.
+   */
   readonly secrets = $derived.by(() => ({
     ...(this.password === '' ? {} : { password: this.password }),
-    // A session token belongs to its secret key, so a new key replaces or clears it.
+    // An AWS session token is valid only with its secret key, so entering a new key replaces or clears the token.
     ...(this.password === '' && this.sessionToken === '' ? {} : { sessionToken: this.sessionToken || null }),
     ...this.registry.secrets,
     ...(this.certificate.trim() === ''
@@ -166,7 +169,10 @@ export class ConnectionDraft {
     this.extensions = formatSaslExtensions(token?.extensions ?? {});
   }
 
-  /** Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. */
+  /**
+   * Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. For a
+   * new connection, choosing any other environment turns it off.
+   */
   chooseEnvironment(next: Environment): void {
     if (next === this.environment) return;
     if (next === 'production') this.readOnly = true;
@@ -183,8 +189,8 @@ export class ConnectionDraft {
   async chooseProfile(name: string): Promise<void> {
     const source = this.#configSource;
     if (source === null) return;
-    // Wait for the previous profile's import. Otherwise its key stores could finish loading later and overwrite those
-    // of this profile.
+    // Import one profile at a time. Otherwise the previous profile's key stores could finish loading late and overwrite
+    // the new profile's certificates.
     this.#profileImport = Promise.allSettled([this.#profileImport]).then(() => this.#import(source, name));
     await this.#profileImport;
   }
@@ -219,7 +225,10 @@ export class ConnectionDraft {
     return true;
   }
 
-  /** Clears the previous import, so that its login is not sent to the address of another profile or file. */
+  /**
+   * Clears the fields that the previous import filled in, so that its credentials are not sent to a newly imported
+   * address.
+   */
   #clearImported({ registry }: ClientConfig): void {
     this.protocol = 'PLAINTEXT';
     this.source = 'form';

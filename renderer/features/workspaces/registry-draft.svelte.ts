@@ -29,7 +29,10 @@ export class RegistryDraft {
   readonly #saved: readonly (keyof ConnectionSecrets)[];
 
   name = $state('');
-  /** Another connection's registry that the user selected. It is used unchanged, and becomes editable after saving. */
+  /**
+   * The shared registry that the user selected from another connection, or null. Its settings cannot be edited until
+   * this connection has been saved.
+   */
   joined = $state.raw<SharedRegistry | null>(null);
   url = $state('');
   login = $state<RegistrySettings['login']>('none');
@@ -89,10 +92,7 @@ export class RegistryDraft {
     if (before !== undefined) this.#fill(before);
   }
 
-  /**
-   * Whether the registry has a name that is unchanged since the form opened. Other connections may share a registry of
-   * that name.
-   */
+  /** Whether the registry still has the name that it was saved with. Connections share a registry by its name. */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;
   }

@@ -1,4 +1,4 @@
-<!-- Lists the ways in which a clone differs from its source. A long list of names opens on request. -->
+<!-- Lists the ways in which a clone differs from its source. Long lists of names are collapsed. -->
 <script lang="ts">
   import { cloneNoteHeadings, describeNote } from '../../../../main/contract/clone-text.ts';
   import type { CloneNote } from '../../../../main/contract/clone-views.ts';

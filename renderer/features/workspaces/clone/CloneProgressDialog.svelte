@@ -1,4 +1,4 @@
-<!-- Follows a clone that is being built, and shows its report. The build continues if the dialog is closed. -->
+<!-- Shows the progress of a clone and then its report. Cloning continues if the dialog is closed. -->
 <script lang="ts">
   import { describeCloneContents } from '../../../../main/contract/clone-text.ts';
   import type { CloneJobView } from '../../../../main/contract/clone-views.ts';

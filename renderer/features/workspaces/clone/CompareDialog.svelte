@@ -19,7 +19,10 @@
   let chosenId = $state('');
   let topics = $state('');
   const other = $derived(others.find(({ id }) => id === chosenId) ?? others[0] ?? null);
-  /** The result keeps the names of its clusters, because the form may have changed since. */
+  /**
+   * The comparison, with the names of both clusters. The names are stored because the user can change the form
+   * afterwards.
+   */
   let result = $state.raw<(ClusterComparison & Record<'first' | 'second', string>) | null>(null);
 
   const columns = $derived<Column<ClusterDifference>[]>([
