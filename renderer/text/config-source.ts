@@ -19,7 +19,9 @@ export const configSourceLabels: Readonly<Record<ConfigSource, SourceWords>> = {
 
 type Inherited = { readonly name: string; readonly value: string | null; readonly source: ConfigSource };
 
-/** Milliseconds per unit for broker configs in hours or minutes, whose topic equivalents are in milliseconds. */
+/**
+ * Factors that convert broker configs in hours or minutes to milliseconds, the unit of the corresponding topic configs.
+ */
 const unitMs: Readonly<Record<string, number>> = {
   'log.retention.hours': 3_600_000,
   'log.retention.minutes': 60_000,

@@ -32,7 +32,10 @@ export function formatDateTimeInput(wallMs: number): string {
   return shiftToSelectedZone(wallMs).toISOString().slice(0, 19);
 }
 
-/** Formats the date and time with milliseconds. A value outside the Date range is shown as a plain number. */
+/**
+ * Formats the date and time with milliseconds. A negative time is shown as a dash, and one beyond the Date range as a
+ * plain number.
+ */
 export function formatDateTime(wallMs: number): string {
   if (wallMs < 0) return unknown;
   const at = shiftToSelectedZone(wallMs);

@@ -1,4 +1,4 @@
-// Natural sort order for all lists of names: alphabetical regardless of case, with 2 before 10.
+// Compares names in natural order: alphabetical regardless of case, with 2 before 10.
 
 const collator = new Intl.Collator('en', { numeric: true });
 

@@ -25,7 +25,10 @@ export function describeCompatibility(level: string): string {
 
 type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
 
-/** Describes a subject's effective compatibility level. `forAll` is the registry's global level, or null if unknown. */
+/**
+ * Describes a subject's effective compatibility level. The second argument is the registry's global level, or null if
+ * unknown.
+ */
 export function compatibilityLevelText({ level, builtInLevel }: Levels, forAll: string | null): string {
   if (level === undefined) return unknown;
   if (builtInLevel !== undefined) return `${builtInLevel} (built-in default)`;
@@ -33,8 +36,8 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, forAll: 
 }
 
 /**
- * Returns the notice shown after a subject's own compatibility level is removed. `now` holds the levels that the
- * registry reports afterwards.
+ * Returns the notice to show after a subject's own compatibility level is removed. The second argument holds the levels
+ * that the registry reports after the removal.
  */
 export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;

@@ -13,7 +13,10 @@ export function timeZoneLabel(): string {
   return chosen() === 'utc' ? 'UTC' : 'your time zone';
 }
 
-/** Returns the IANA name of the selected zone. The engine may run on a machine in another zone. */
+/**
+ * Returns the IANA name of the selected time zone. Requests include it, because the engine may run on a machine in
+ * another zone.
+ */
 export function zoneName(): string {
   return chosen() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

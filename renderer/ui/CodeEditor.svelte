@@ -42,7 +42,8 @@
     };
   });
   $effect(() => {
-    // Read `text` even before the editor exists, so that this effect tracks it.
+    // Read `text` first. `editor?.setText(text)` would skip the read while the editor is loading, and the effect would
+    // not track it.
     const next = text;
     editor?.setText(next);
   });

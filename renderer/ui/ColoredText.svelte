@@ -5,9 +5,9 @@
   type Props = {
     text: string;
     search?: string;
-    /** By default, this is guessed from the start of the text. */
+    /** Whether to color the text as JSON. By default, this is guessed from the start of the text. */
     isJson?: boolean | undefined;
-    /** The number of tokens to color. The default fills a table cell. */
+    /** The maximum number of JSON tokens to color. The default is enough for a table cell. */
     countMax?: number;
   };
   const { text, search = '', isJson, countMax = 32 }: Props = $props();

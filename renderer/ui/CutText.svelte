@@ -1,12 +1,12 @@
 <!--
-  Truncates a name before its last hyphen, because the suffix (a partition number, a member id) is what distinguishes
-  it from similar names.
+  Shows a long name with an ellipsis in the middle, keeping the part after its last hyphen. That suffix, such as a
+  partition number or a member id, distinguishes similar names.
 -->
 <script lang="ts">
   const { text }: { text: string } = $props();
   /**
-   * Only names of about this many characters or more are truncated before their last hyphen. Shorter names fit wherever
-   * this component is used.
+   * The length from which a name's suffix is kept visible. Shorter names are rendered as plain text, because they fit
+   * wherever this component is used.
    */
   const longFrom = 24;
   const end = $derived(Math.max(0, text.lastIndexOf('-')));

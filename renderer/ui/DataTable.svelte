@@ -17,14 +17,14 @@
     /** Tooltip of the header, which explains where the values come from and how exact they are. */
     readonly tip?: string;
     readonly text?: (row: Row) => string;
-    /** Truncates long text before its last hyphen, so that the suffix stays visible. */
+    /** Truncates long text in the middle, so that the part after its last hyphen stays visible. */
     readonly keepsEnd?: boolean;
     /** A custom cell, rendered instead of `text`. */
     readonly cell?: Snippet<[row: Row, columnId: string]>;
     readonly mono?: boolean;
     readonly quiet?: boolean;
     /**
-     * If true, the column is hidden when the table is too narrow, starting with the rightmost such column. Use it for
+     * Allows the column to be hidden when the table is too narrow. Columns are hidden from right to left. Use it for
      * values that the row's details also show.
      */
     readonly spare?: boolean;
@@ -69,9 +69,11 @@
     onview?: (rows: readonly Row[]) => void;
     /** A position to scroll to once, as soon as its row exists. */
     returnTo?: TableScrollAnchor | null;
-    /** Called when the table scrolls. The place is null at the top. */
+    /** Called with the scroll position when the table scrolls, or with null when it is at the top. */
     onplace?: (place: TableScrollAnchor | null) => void;
-    /** The row's own actions in its context menu, which always offers to open and to copy the row. */
+    /**
+     * Returns extra items for a row's context menu. The table adds the Copy items itself, and Open if `onopen` is set.
+     */
     menu?: (row: Row) => readonly MenuItem[];
     empty?: Snippet;
   };
@@ -99,14 +101,14 @@
   const rowHeight = $derived(leastHeight + extraRowHeight());
   const headHeight = 28;
   const columnWidthMin = 40;
-  /** Weight of the name column relative to the other columns when the spare width is shared. */
+  /** When all columns share the extra width (see `isShared`), the first column's share is multiplied by this factor. */
   const nameShare = 1.5;
   const uid = $props.id();
 
   let scroller = $state<HTMLElement>();
   let scrollTop = $state(0);
-  // Set by a ResizeObserver after the first layout, to avoid forcing a layout. The initial estimate covers only rows
-  // that are certainly visible. The other visible rows are added before the first paint, and the overscan rows later.
+  // The height of the viewport. It starts as a low estimate, because measuring it now would force a layout. A
+  // ResizeObserver sets the real height before the first paint.
   let viewHeight = $state(innerHeight * 0.4);
   let overscan = $state(0);
   $effect(() => deferRendering(() => (overscan = overscanRows)));
@@ -115,8 +117,8 @@
   let focused = $state(false);
   let activeKey = $state<string | number | null>(null);
   /**
-   * The row order when the pointer entered the table, which is kept so that rows do not move under the pointer. Null
-   * while the pointer is outside.
+   * Each row's position when the pointer entered the table. This order is kept so that rows do not move under the
+   * pointer. Null after the pointer leaves or the user sorts.
    */
   let held = $state.raw<ReadonlyMap<string | number, number> | null>(null);
 
@@ -159,8 +161,8 @@
     fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
   );
   /**
-   * Whether all columns share the extra width. They do if the name column is the only growing column, since it would
-   * otherwise push the values to the far side of a wide screen.
+   * Whether all columns share the extra width. This applies when only the first column has `grow`. On a wide screen,
+   * that column would otherwise push the others to the far right.
    */
   const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
   const template = $derived(
@@ -190,7 +192,7 @@
     if (!keepPlace || !scroller) return;
     const place = firstShown;
     const top = untrack(() => scrollTop);
-    // Keep the same rows in view if the user has scrolled down or selected a row.
+    // Compensate for inserted rows if the user has scrolled down or selected a row, so that the same rows stay in view.
     if (place !== null && (top > rowHeight || untrack(() => current) !== null)) {
       const index = list.findIndex((row) => keyOf(row) === place.key);
       const last = headHeight + list.length * rowHeight - untrack(() => viewHeight);
@@ -221,8 +223,8 @@
     revealed = key;
     untrack(() => {
       const top = scrollToRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // Scroll at least one row down from the top, because at the top incoming rows would push the selected row out of
-      // view again.
+      // Keep the table scrolled down by more than one row. At the very top it follows new rows, which would push the
+      // selected row out of view.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });
@@ -236,12 +238,12 @@
     if (index < 0) return;
     const top = index * rowHeight + within;
     scroller.scrollTo({ top });
-    // The table cannot scroll to the saved position until enough rows have loaded below it. If it fell short, try again
-    // when more rows arrive.
+    // The scroll falls short if too few rows have loaded below the saved position. In that case, try again when more
+    // rows arrive.
     hasReturned = Math.abs(scroller.scrollTop - top) < 1;
     scrollTop = scroller.scrollTop;
     untrack(() => {
-      // Mark the selected row as already revealed, because the user may have scrolled away from it before leaving.
+      // Do not scroll to the selected row, which would override the restored position.
       revealed = selectedKey;
       notePlace();
     });
@@ -324,7 +326,7 @@
     const from = head?.getBoundingClientRect().width ?? widthOf(column);
     const startX = event.clientX;
     handle.setPointerCapture(event.pointerId);
-    // Fix the widths of the preceding columns, so that the dragged edge stays under the pointer.
+    // Freeze the columns to the left at their current widths, so that the dragged edge stays under the pointer.
     const heads = [...(head?.parentElement?.children ?? [])];
     const before = fitting.slice(0, fitting.indexOf(column));
     widened = new Map([

@@ -33,8 +33,8 @@
     <Dialog.Portal>
       <Dialog.Overlay class="dialog-overlay" />
       <!--
-        The overlay already blocks text selection, so disable the dialog library's own blocking, which restyles the
-        whole page on every click.
+        Turn off `preventOverflowTextSelection`, which restyles the whole page on every click. The overlay already
+        prevents selecting text behind the dialog.
       -->
       <Dialog.Content
         onOpenAutoFocus={focusFirst}

@@ -1,8 +1,11 @@
 <!--
-  A dialog's form: fields in one or two columns, an error box, and a footer with a status on the left and buttons on
-  the right. It cannot be submitted again while a request is pending.
+  A dialog's form: fields in one or two columns, an error box, and a footer with buttons. It cannot be submitted again
+  while a request is pending.
 
-  Classes for children: `wide` spans all columns, `note` is secondary text, and `consequences` lists what will happen.
+  Children can use these classes:
+  - `wide` spans all columns.
+  - `note` is secondary text.
+  - `consequences` lists what will happen.
 -->
 <script lang="ts">
   import { onDestroy, tick, type Snippet } from 'svelte';

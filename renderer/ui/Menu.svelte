@@ -51,7 +51,7 @@
   const uid = $props.id();
 
   let isNear = $state(false);
-  // Keep the menu mounted after `open` turns false, because it still has to close and restore focus.
+  // Mount the menu when it is opened. It stays mounted afterwards, because it must restore focus when it closes.
   $effect.pre(() => {
     if (open) isNear = true;
   });

@@ -1,4 +1,7 @@
-<!-- Passes a lazily created menu's trigger props to the button, which was rendered before the menu existed. -->
+<!--
+  Forwards the menu library's trigger props to Menu's button. Menus are created lazily, so the button is rendered
+  before those props exist.
+-->
 <script lang="ts">
   type Given = Readonly<Record<string, unknown>>;
   const { props, ongiven }: { props: Given; ongiven: (props: Given) => void } = $props();

@@ -1,11 +1,12 @@
-<!-- The number field used by all forms. It validates range and step and shows the error. An empty field is null. -->
+<!-- A number field that validates range and step and shows the error. Its value is null while it is empty. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Field from './Field.svelte';
   import { numberValidationMessage, describeRange } from './number-problem.ts';
 
   /**
-   * An inline field has no room for an error message. Its border marks an invalid value, and its tooltip explains why.
+   * With `inline`, there is no room for a validation message, so the field shows a colored border and a tooltip
+   * instead.
    */
   type Props = Omit<ComponentProps<typeof Field>, 'control'> & {
     value?: number | null | undefined;

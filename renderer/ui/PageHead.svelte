@@ -43,10 +43,7 @@
     gap: 8px;
     color: var(--text-3);
   }
-  /*
-   * When space is short, shrink a long last breadcrumb before the summary line. Shrinking a short breadcrumb would free
-   * little space.
-   */
+  /* When space is short, truncate a long last breadcrumb in preference to the summary line. */
   .gives {
     flex: 0 8 auto;
     min-width: 0;
@@ -73,7 +70,10 @@
     font-weight: 600;
     flex: none;
   }
-  /* Shrink a long title before the summary line, because truncated values in the summary are useless. */
+  /*
+   * When space is short, truncate a long title in preference to the summary line, whose values are useless when cut
+   * off.
+   */
   .long {
     flex: 0 10000 auto;
     min-width: 240px;

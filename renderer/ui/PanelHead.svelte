@@ -31,7 +31,7 @@
     height: 36px;
     flex: none;
     min-width: 0;
-    /* A panel with more deeply indented content sets `--head-inset` to match. */
+    /* A panel can set `--head-inset` to align this header with its indented content. */
     padding: 0 8px 0 var(--head-inset, 12px);
     background: var(--surface-1);
   }

@@ -16,8 +16,9 @@
   } | null>(null);
 
   /**
-   * Opens the row's context menu. The browser's own menu is used instead if text is selected, if Shift is held, or if
-   * the row is inside a dialog, which traps focus.
+   * Opens the row's context menu. The browser's own menu is left in place in these cases:
+   * - The user right-clicks with text selected or with Shift held.
+   * - The row is inside a dialog, which traps focus.
    */
   export function show(event: MouseEvent, row: Element, own: readonly MenuItem[]): void {
     event.stopPropagation();

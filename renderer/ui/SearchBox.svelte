@@ -53,7 +53,7 @@
     align-items: center;
     gap: 6px;
     height: 26px;
-    /* Grow to the maximum width before the other toolbar items grow. */
+    /* The large flex-grow factor lets the search box reach its maximum width before other toolbar items grow. */
     min-width: 100px;
     flex: 100 1 100px;
     padding: 0 6px 0 8px;

@@ -24,9 +24,7 @@
   import { observeSize } from './observe-size.ts';
   import { type TimeGap, mergeGaps, findTimeGaps } from './time-gaps.ts';
 
-  /**
-   * Pixels reserved left of the plot for the y axis, and right of it. A time label that would be clipped is omitted.
-   */
+  /** The width of the y axis and the padding to the right of the plot, in pixels. */
   const valuesWidth = 56;
   const endRoom = 8;
   const letterWidth = 6.2;
@@ -40,7 +38,7 @@
     /** Restricts y-axis ticks to whole numbers, for counts. */
     whole?: boolean;
     height?: number;
-    /** Length in milliseconds of the visible window, which ends at the newest value. If null, all values are shown. */
+    /** The maximum length of the visible time window, which ends at the newest value. If null, all values are shown. */
     spanMs?: number | null;
     /** Expected interval between values. If set, the lines break where values are missing. */
     everyMs?: number | null;
@@ -50,7 +48,10 @@
     elapsedMs?: number | null;
     /** Start of the elapsed-time axis. */
     fromMs?: number;
-    /** Time of an external cursor. The legend shows the values at that time unless the pointer is over the chart. */
+    /**
+     * A time selected outside the chart. The legend shows the values at that time while the pointer is not over the
+     * chart.
+     */
     atMs?: number | null;
     /** The top of the y axis. If null, the axis fits the highest value. */
     ceiling?: number | null;
@@ -95,7 +96,7 @@
     times.map((time) => time / 1000),
     ...series.map((one) => one.values as (number | null)[]),
   ]);
-  /** A string built from all the chart options that uPlot cannot update. The chart is recreated when it changes. */
+  /** A key built from chart options that uPlot cannot update in place. The chart is recreated when the key changes. */
   const form = $derived(
     JSON.stringify([
       theme,
@@ -111,7 +112,7 @@
   const colourOf = (role: string): string =>
     getComputedStyle(document.documentElement).getPropertyValue(`--${role}`).trim();
 
-  /** Returns the elapsed-time axis range in seconds. It spans at least one second unless the chart is zoomed in. */
+  /** Returns the range of the elapsed-time axis in seconds. An axis that starts at 0 spans at least one second. */
   function elapsedRange(): [number, number] {
     return [fromMs / 1000, Math.max(fromMs === 0 ? 1 : 0, (elapsedMs ?? 0) / 1000)];
   }
@@ -153,8 +154,8 @@
             : spanMs === null
               ? {}
               : {
-                  // When there is only one value, uPlot extends the axis bounds by a day. Take the bounds from the data
-                  // instead.
+                  // Take the time range from the data. With only one value, the bounds that uPlot passes in would be a
+                  // day apart.
                   range: ({ data: [seconds] }: uPlot, oldest: number, newest: number) =>
                     windowOf(seconds[0] ?? oldest, seconds[seconds.length - 1] ?? newest, spanMs / 1000),
                 }),
@@ -248,7 +249,10 @@
     chart?.setData(fresh);
   });
 
-  /** The visible outage bands, in pixels. A band's label is hidden if it does not fit, except on the widest band. */
+  /**
+   * The position and width in pixels of each visible shaded outage. A label that does not fit is hidden, but the widest
+   * band always shows its label.
+   */
   const shadings = $derived.by(() => {
     const [from, to] = elapsedRange();
     const x = (ms: number): number =>
@@ -335,7 +339,7 @@
     border-top: 2px solid var(--colour);
   }
   i.dashed {
-    /* Use a dotted border, because a dashed one this short would be drawn as a single solid dash. */
+    /* At this width a dashed border would look solid, so use a dotted one. */
     border-top-style: dotted;
   }
   b {

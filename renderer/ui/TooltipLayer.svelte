@@ -1,6 +1,7 @@
 <!--
-  The page's single tooltip. It shows an element's `data-tip`, or the full text of a truncated element, and explains
-  the term under the pointer or in the focused control's label. No accessible name depends on it, so it is hidden from screen readers.
+  The page's single tooltip. It shows an element's `data-tip` or the full text of a truncated element. It also explains
+  Kafka terms under the pointer or in the focused control's label. It is hidden from screen readers, because no
+  accessible name depends on it.
 -->
 <script lang="ts">
   import type { TooltipTermExplainer, Explanation } from './explainer.ts';
@@ -18,14 +19,14 @@
   let explanation = $state.raw<Explanation | null>(null);
   let explanationTimer: ReturnType<typeof setTimeout> | undefined;
   /**
-   * Whether the last input was a key that moves focus. A focused control's term is explained only then, and not when a
-   * dialog or a click sets the focus.
+   * Whether the last input was Tab or an arrow key. Terms are explained on focus only during keyboard navigation, not
+   * when a dialog or a click moves the focus.
    */
   let isNavigating = false;
   let box = $state<HTMLElement>();
   let left = $state(0);
   let top = $state(0);
-  /** Update the tooltip when its source changes while it is open, as a lag or a status can. */
+  /** Updates the open tooltip when its element changes, for example when a lag value is refreshed. */
   const changes = new MutationObserver(() => (text = target && tipOf(target)));
 
   function updateTarget(event: Event): void {
@@ -73,7 +74,10 @@
     element.scrollWidth > element.clientWidth ||
     (element.matches('.whole-words') && element.scrollHeight > 1.5 * element.clientHeight);
 
-  /** Returns the full truncated text followed by the `data-tip`, omitting any text that is already fully visible. */
+  /**
+   * Returns an element's tooltip: the full version of any truncated text, followed by its `data-tip`. Returns null if
+   * that would only repeat the visible text.
+   */
   function tipOf(element: Element): string | null {
     const own = element.textContent.trim();
     const given = element.getAttribute('data-tip') ?? own;

@@ -1,5 +1,7 @@
-// The CodeMirror setup, in a separate module so that it loads only when an editor is shown. The editor is mounted in a
-// shadow root, where it uses adopted style sheets, which the strict content security policy allows.
+// Sets up CodeMirror. This is a separate module so that it loads only when an editor is shown.
+//
+// The editor is mounted in a shadow root. There CodeMirror uses adopted style sheets, which the strict content security
+// policy allows.
 
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';

@@ -13,7 +13,7 @@ export function openMenuAt(target: EventTarget | null): boolean {
     const triggers = place.matches('[aria-haspopup="menu"]')
       ? [place]
       : place.querySelectorAll('[aria-haspopup="menu"]');
-    // This ancestor contains several menus, so none of them belongs to the clicked element.
+    // Stop at an ancestor with several menu buttons, because it is unclear which one applies to the clicked element.
     if (triggers.length > 1) return false;
     const [trigger] = triggers;
     if (trigger instanceof HTMLElement) {

@@ -1,9 +1,8 @@
-// Defers rendering that is not initially visible, such as overscan rows or the options of a closed list. Use it in an
-// `$effect`.
+// Defers rendering of content that is not initially visible, such as a list's overscan rows. Use it in an `$effect`.
 
 /**
- * The delay before deferred content renders. It lets the first frames paint, and is short enough for a user who scrolls
- * immediately.
+ * The delay before deferred content renders. It is long enough for the first frames to paint, and too short to notice
+ * when scrolling.
  */
 const laterMs = 150;
 

@@ -3,11 +3,11 @@
 import { tick } from 'svelte';
 
 /**
- * Focuses the first visible list after `from`, or the first on the screen if `from` is null. Returns false if there is
- * none.
+ * Focuses the first visible list after the element `from`, or the first list on the screen if `from` is null. Returns
+ * false if there is no such list.
  *
- * If the list has no active row, the first row is activated. When `from` is null, navigation instead resumes at the
- * position of the last active row.
+ * If the list has no active row, this also activates one: the first row when `from` is given, and otherwise the row
+ * that ArrowDown would select.
  */
 export function focusNextList(from: Element | null): boolean {
   const lists = [...document.querySelectorAll<HTMLElement>('main [role="grid"], main [role="listbox"]')];

@@ -13,7 +13,7 @@ export function numberValidationMessage({ validity, min, max, step }: NumberInpu
 
 const written = (value: number): string => value.toLocaleString('en-US');
 
-/** Describes the allowed range, or returns undefined if it is unbounded. */
+/** Describes the allowed range, or returns undefined if there is neither a minimum nor a maximum. */
 export function describeRange(min: number | undefined, max: number | undefined): string | undefined {
   if (max === undefined) return min === undefined ? undefined : `At least ${written(min)}`;
   return min === undefined ? `At most ${written(max)}` : `From ${written(min)} to ${written(max)}`;

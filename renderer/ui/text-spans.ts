@@ -5,9 +5,12 @@ export type SpanKind = 'plain' | 'name' | 'string' | 'number' | 'literal' | 'mat
 export type TextSpan = { readonly text: string; readonly kind: SpanKind };
 export type SpanOptions = {
   readonly isJson: boolean;
-  /** Highlighted wherever it occurs, ignoring case. */
+  /** The text to highlight, ignoring case. */
   readonly search: string;
-  /** The limit for colored tokens, and separately for matches. The remaining text is plain. */
+  /**
+   * The maximum number of colored JSON tokens, and also the maximum number of highlighted matches. Text beyond these
+   * limits is plain.
+   */
   readonly countMax: number;
 };
 
@@ -35,7 +38,7 @@ export function splitIntoHighlightSpans(text: string, { isJson, search, countMax
     for (let token = tokens[tokenIndex]; token !== undefined && token.start < end; token = tokens[++tokenIndex]) {
       addUntil(token.start, 'plain');
       addUntil(Math.min(token.end, end), token.kind);
-      // A search match ends this span in the middle of the token. The rest of the token follows the match.
+      // The token continues past `end`, so keep it as the current token for the next call.
       if (token.end > end) return;
     }
     addUntil(end, 'plain');

@@ -10,7 +10,7 @@ test('clamps the rendered row range to the length of the list', () => {
   expect(visibleRowWindow(90_000, 520, 26, 3)).toEqual({ first: 3, end: 3 });
 });
 
-test('scrollToRow scrolls the minimum distance', () => {
+test('scrolls by the minimum distance that reveals a row', () => {
   expect(scrollToRow(5, 0, 600, 26, 100)).toBeNull();
   expect(scrollToRow(2, 260, 600, 26, 100)).toBe(52);
   expect(scrollToRow(30, 0, 600, 26, 100)).toBe(306);

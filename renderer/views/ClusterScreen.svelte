@@ -1,6 +1,6 @@
 <!--
-  The Cluster screen: the stage or the partition matrix, with side panels for the workload (or an external cluster's
-  connection), the groups and the events.
+  The Cluster screen. It shows the brokers as a diagram or as a partition matrix. Side panels show the groups, the
+  events, and either the workload or an external cluster's connection.
 -->
 <script lang="ts">
   import EventsPanel from '../features/events/EventsPanel.svelte';
@@ -44,8 +44,8 @@
   .columns {
     display: grid;
     /*
-     * At a window width of 1280 px, a three-broker matrix fits without horizontal scrolling, which keeps scrolling
-     * cheap.
+     * The side column is narrow enough for a three-broker matrix to fit in a 1280 px window. Horizontal overflow would
+     * make scrolling the matrix more expensive.
      */
     grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw - 4px, 348px);
     flex: 1;

@@ -42,7 +42,7 @@
       router.setQuery({ source: null, file: null, edit: 'yes' });
     });
   });
-  // While an incident is running, the sidebar's On call entry leads to that incident.
+  // While an incident is running, redirect the On call tab to that incident.
   $effect(() => {
     if (first === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
   });

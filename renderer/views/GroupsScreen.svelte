@@ -12,7 +12,10 @@
   const model = getModel();
   const groupId = $derived(router.route.screen === 'groups' ? router.route.path[0] : undefined);
   const group = $derived(model.current.groups.find((each) => each.groupId === groupId));
-  /** If a coordinator did not list its groups, a group that is missing from the view may still exist. */
+  /**
+   * The error from listing an external cluster's groups, if any. After such an error, a group that is not listed may
+   * still exist.
+   */
   const gap = $derived(model.current.facts.external?.gaps.find(({ what }) => what.startsWith('groups')));
 </script>
 

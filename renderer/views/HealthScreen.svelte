@@ -25,8 +25,8 @@
   const { cluster, router } = getPage();
   const model = getModel();
   /**
-   * The delay before the what-if tab reloads a cluster that has changed. For an external cluster, its polling interval
-   * is used instead.
+   * How long the "What if" tab waits before refreshing after a local cluster changes. An external cluster uses its
+   * polling interval instead.
    */
   const rereadDelayMs = 500;
 
@@ -56,7 +56,10 @@
   });
 
   const saving = new RequestState<void>();
-  /** Saves the open what-if if there is one, and otherwise the findings. */
+  /**
+   * Saves an HTML report. It contains the outage prediction if one is open on the "What if" tab, and the findings
+   * otherwise.
+   */
   async function saveReport(): Promise<void> {
     const { targets } = readTargets(tab === 'what-if' ? router.query('without') : '');
     const clusterName = model.current.facts.bootstrap;

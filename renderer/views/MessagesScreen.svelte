@@ -1,4 +1,4 @@
-<!-- The Messages screen for the topic in the URL, or for the last visited topic if the URL names none. -->
+<!-- The Messages screen for the topic in the URL. If the URL names no topic, the screen chooses one. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { BrowsingPreferences } from '../features/messages/browsing/browser-memory.ts';
@@ -17,8 +17,9 @@
   const named = $derived(router.route.path[0]);
   const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));
 
-  // Resume the last visit, or else start with the busiest topic. The choice is written to the URL, so that the screen
-  // does not switch when another topic becomes busier. Parameters that the URL already has win over remembered ones.
+  // If the URL names no topic, open the last visited topic, or else the busiest one. The choice is written to the URL,
+  // so that the screen does not switch when another topic becomes busier. The last visit's query is restored only if
+  // the URL has no query.
   $effect(() => {
     if (named !== undefined || router.route.screen !== 'messages' || !clusterPreferences.isLoaded) return;
     const last = memory.visits.find(({ topic }) => model.current.topics.some((one) => one.topic === topic));
@@ -28,8 +29,8 @@
     if (last !== undefined && Object.keys(router.route.query).length === 0) router.setQuery(last.query);
   });
 
-  // Save the visit's query only if its filter expression is empty or was applied by the user. An unconfirmed expression
-  // from a link would otherwise run on the next visit.
+  // Remember the current topic and query for the next visit. Skip this while the filter expression comes from a link
+  // and is unconfirmed, because the next visit would run it.
   $effect(() => {
     const { screen: shown, query } = router.route;
     if (shown !== 'messages' || named === undefined || !exists) return;

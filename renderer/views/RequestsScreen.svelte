@@ -53,8 +53,8 @@
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
   const found = $derived(filterRequests(feed.requests, filter));
   /**
-   * Id of the request that was newest when the user hovered over or scrolled the list. Newer requests are held back so
-   * that the rows do not move.
+   * While the user hovers over the list or has scrolled it down, this is the id of the newest request to show. Hiding
+   * newer requests keeps the rows from moving. Null otherwise.
    */
   let heldAt = $state<number | null>(null);
   let isPointed = $state(false);

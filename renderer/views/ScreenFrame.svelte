@@ -13,8 +13,8 @@
   let problem = $state<string | null>(null);
   const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
-  // Derive the screen's component synchronously, so that the component is never rendered with the route of another
-  // screen.
+  // Derive the component instead of setting it in an effect. Otherwise the previous screen would briefly render with
+  // the new route.
   const View = $derived.by(() => {
     const known = loaded.get(entry.name);
     if (known) return known;
@@ -33,8 +33,8 @@
       (error: unknown) => (problem = errorMessage(error)),
     );
   });
-  // Prefetch the other screens' code and constant data while idle, so that even a first visit is fast. Failures are
-  // ignored here; opening the screen retries the load and reports the error.
+  // While the browser is idle, prefetch every screen's code and constant data, so that even a first visit is fast.
+  // Failures are ignored here, because opening a screen loads it again and reports the error.
   onMount(() => {
     const fetchAll = (): void => {
       for (const { name, load, constants = [] } of screenViews) {

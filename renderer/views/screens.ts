@@ -1,4 +1,4 @@
-// Loads the component of each screen when the screen is first opened.
+// Maps each screen to a function that loads its component. Every screen except Cluster is imported dynamically.
 
 import type { Component } from 'svelte';
 import { screenDefinitions, type ScreenDefinition, type ScreenName } from '../state/screen-list.ts';
