@@ -1,5 +1,5 @@
-// The steps of `npm run connect-campaign`, in order. Each step acts through the page, and checks the result on the
-// Connect workers or in the files that their connectors write.
+// The steps of `npm run connect-campaign`, in order. The steps act through Highwater's UI. They check the results in
+// the UI, on the Connect workers and in the files that the connectors write.
 
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ export type ConnectCampaignContext = {
   readonly directory: string;
   readonly page: Page;
   readonly connectors: ConnectorsPage;
-  /** Every message that the engine has sent to the page. */
+  /** Every WebSocket message that the engine has sent to the browser. */
   readonly received: string[];
   readonly pageErrors: string[];
   readonly capture: (name: string) => Promise<void>;
@@ -181,8 +181,8 @@ export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCam
     await expect.poll(() => Promise.all([leader.isLeader(), follower.isLeader()])).toEqual([true, false]);
     await expect(page.getByRole('grid', { name: 'Tasks' })).toContainText(leader.host);
     await leader.kill();
-    // The follower worker forwards a restart request to the leader, so the request fails until the workers have elected
-    // a new leader.
+    // A follower worker forwards restart requests to the leader. This request therefore fails until the workers have
+    // elected a new leader.
     await connectors.choose('Restart connector and tasks');
     const restarted = expect(page.getByText('tables and its tasks are restarting')).toBeVisible();
     await Promise.all([restarted, expect(connectors.state).toHaveText(/Unknown|Unassigned/)]);

@@ -1,4 +1,4 @@
-// Tests cloning and comparing through the page, on real brokers.
+// Tests cloning a cluster and comparing two clusters through the UI, on real brokers.
 
 import { expect, test as base } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -14,7 +14,7 @@ const test = base.extend<{ source: TestCluster }>({
   },
 });
 
-test('clones a cluster with masked records, resumes a stopped clone, and compares the clone with its source @extended', async ({
+test('clones a cluster with masked fields, resumes the clone after a stop, and compares it with its source @extended', async ({
   page,
   source,
 }) => {

@@ -1,5 +1,5 @@
-// Tests the Groups, Quorum, Brokers, Events, Producers, Access and Settings screens on a real cluster. The page's data
-// is cross-checked with kafkajs, an independent client.
+// Tests the Groups, Quorum, Brokers, Events, Producers, Access and Settings screens on a real cluster. Some tests
+// cross-check the UI with kafkajs, an independent client.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -38,7 +38,10 @@ async function go(page: Page, screen: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
 }
 
-test('a group’s offsets can be reset and the group deleted only once it has no members', async ({ app, cluster }) => {
+test('refuses an offset reset while the group has members, and resets offsets and deletes the group once it is empty', async ({
+  app,
+  cluster,
+}) => {
   await go(app, 'Groups');
   await app.getByRole('button', { name: 'Start the demo workload' }).click();
   await app.getByRole('link', { name: 'billing' }).click();
@@ -63,8 +66,8 @@ test('a group’s offsets can be reset and the group deleted only once it has no
   await expect(app.getByText('Empty', { exact: true })).toBeVisible();
   await app.getByRole('button', { name: 'Reset offsets…' }).click();
   await expect(dialog).toContainText(/Will read [\d,]+ again and skip 0/);
-  // Submit must be disabled until the preview reflects the latest input. Otherwise Enter would apply a reset that the
-  // user has not seen.
+  // The submit button must be disabled until the preview reflects the latest input. Otherwise Enter would apply a reset
+  // that the user has not seen.
   const isWaiting = await dialog.getByRole('textbox', { name: 'Partitions' }).evaluate(async (input) => {
     Object.assign(input, { value: '0' });
     input.dispatchEvent(new Event('input', { bubbles: true }));
@@ -84,11 +87,11 @@ test('a group’s offsets can be reset and the group deleted only once it has no
   await expect(dialog).toBeHidden();
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
-  // A topic named `orders` already exists, so the demo workload uses the prefix `demo-`.
+  // The demo workload prefixes its group and topic with `demo-` here, because a topic named `orders` already exists.
   const [offsets] = await admin.fetchOffsets({ groupId: 'demo-billing', topics: ['demo-orders'] });
   expect(offsets?.partitions.map(({ offset }) => offset)).toEqual(['0', '0', '0', '0', '0', '0']);
 
-  // Undo is offered both in the notice and on the page, and works by keyboard.
+  // Both the pop-up notice and the group's page offer to undo the reset. The button on the page works by keyboard.
   await expect(app.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Undo' })).toBeVisible();
   await app.getByRole('button', { name: 'Undo reset' }).press('Enter');
   await expect(app.getByText('The old offsets of demo-billing are back.')).toBeVisible();
@@ -105,13 +108,13 @@ test('a group’s offsets can be reset and the group deleted only once it has no
   await admin.disconnect();
 });
 
-test('labels a share group as such and shows no lag before it has fetched', async ({ app, cluster }) => {
+test('labels a share group as “share”, and shows no lag before the group has fetched', async ({ app, cluster }) => {
   const member = await ShareMember.join(cluster.ready.bootstrap, 'couriers', 'orders');
   await go(app, 'Groups');
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
-  // Columns 5 and 6 are lag and time behind.
+  // Columns 5 and 6 are "Lag" and "Time behind".
   for (const column of [5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
   await app.getByRole('link', { name: 'couriers' }).click();
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeDisabled();
@@ -149,9 +152,9 @@ test('a rebalance shows the member that joined, the moved partitions and how lon
   await expect(newest).toContainText('+1');
   const lanes = app.getByRole('group', { name: 'Members over time' });
   await expect(lanes).toContainText('packer');
-  // The chart shows the period in which the partitions had no owner, even if that period was very short.
+  // The timeline must show the period in which the six partitions were unassigned, however short it was.
   await expect(lanes.getByRole('img', { name: /^6 partitions for/ })).toBeVisible();
-  // The partitions shown as moved are the ones that the new member was assigned.
+  // The table of moved partitions must list the partitions that kafkajs reports for the new member.
   const moves = app.getByRole('grid', { name: 'Moved partitions' });
   for (const partition of second.partitions) {
     await expect(moves.getByRole('row', { name: `orders-${partition}` })).toContainText(/packer.*sorter.*m?s/);
@@ -248,7 +251,10 @@ test('killing the controller shows the election on the Quorum and Events screens
   await expect(app.getByRole('contentinfo')).toContainText('3 of 3 brokers up');
 });
 
-test('measures a producer preset and shows client code for the cluster', async ({ app, cluster }) => {
+test('the Producers screen benchmarks a preset, and the Settings screen shows client code for the cluster', async ({
+  app,
+  cluster,
+}) => {
   await go(app, 'Producers');
   const presets = app.getByRole('region', { name: 'Presets side by side' });
   await expect(presets.getByRole('checkbox')).toHaveCount(8);

@@ -1,6 +1,5 @@
-// Tests an external cluster through the page: testing the connection, connecting, using the regular screens, the
-// safeguards for production clusters, and disconnecting. The external cluster is a second `highwater up` that requires
-// TLS and SASL.
+// Tests connecting to an external cluster through the UI, and the safeguards for production clusters. A second
+// `highwater up`, which requires TLS and SASL, serves as the external cluster.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -35,7 +34,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('a production cluster can be tested and connected, and the connection guards it against accidental changes', async ({
+test('connects to a production cluster, and requires confirmation for destructive changes or refuses them when read-only', async ({
   url,
   theirs,
   page,
@@ -51,7 +50,7 @@ test('a production cluster can be tested and connected, and the connection guard
   // The field accepts a line pasted from a client's configuration.
   await form.getByLabel('Bootstrap').fill(`bootstrap.servers=${theirs.ready.securedBootstrap ?? ''}`);
 
-  // With the wrong protocol, the connection test names the problem. With the right one, every stage passes.
+  // The connection test first fails, and reports that the broker requires TLS. With SASL_SSL it passes.
   await form.getByRole('button', { name: 'Test', exact: true }).click();
   await expect(form.getByRole('status')).toContainText('No Kafka broker responded');
   await expect(form).toContainText('requires TLS');
@@ -91,7 +90,8 @@ test('a production cluster can be tested and connected, and the connection guard
   await clusters.choose('Shop', 'Disconnect');
   await expect(clusters.row('Shop')).toContainText('Disconnected');
 
-  // The saved password stays in use, so it need not be entered again, but it is never sent to the page.
+  // The password field is empty, because a saved password is never sent back to the browser. Saving the form keeps the
+  // old password.
   await clusters.choose('Shop', 'Edit connection');
   await expect(clusters.dialog().getByLabel('Password')).toHaveValue('');
   const readOnly = clusters.dialog().getByRole('switch', { name: /^Read-only/ });
@@ -110,7 +110,8 @@ test('a production cluster can be tested and connected, and the connection guard
   await page.getByRole('dialog').getByRole('button', { name: 'Delete topic' }).click();
   await expect(page.getByText('this connection is read-only: nothing was changed')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  // Generating messages is refused too. The dialog first names the cluster that would receive them.
+  // A read-only connection also refuses to generate messages. Before that, the dialog names the cluster that would
+  // receive them.
   await page.goto(`${url}#/@shop/messages/invoices`);
   await page.getByRole('button', { name: 'Generate' }).click();
   const generate = page.getByRole('dialog', { name: 'Generate messages into invoices' });
@@ -123,7 +124,7 @@ test('a production cluster can be tested and connected, and the connection guard
   await admin.disconnect();
 });
 
-test('fills in a connection, its CA certificate and its schema registry from a client configuration', async ({
+test('fills in the connection form, including the CA certificate and schema registry, from a client.properties file', async ({
   url,
   theirs,
   page,
@@ -177,8 +178,7 @@ test('fills in a connection, its CA certificate and its schema registry from a c
   await expect(page.getByText(registryUrl)).toBeVisible();
   await expect(page.getByRole('row', { name: /invoices-value.*BACKWARD \(default\)/ })).toBeVisible();
 
-  // A second connection can select the first connection's schema registry, without entering the registry's credentials
-  // again.
+  // A second connection can reuse the first connection's schema registry, including its credentials.
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await form.getByLabel('Name', { exact: true }).fill('Second');

@@ -1,5 +1,5 @@
-// Tests dialogs and keyboard handling against the fixture cluster: input is preserved, possible data loss is shown
-// before it happens, and every rejected request is reported.
+// Tests dialogs and keyboard handling against a mock backend. Typed input must survive, possible data loss must be
+// shown in advance, and a rejected request must be reported even after its dialog has closed.
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -20,7 +20,7 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
   },
 });
 
-test('a click outside a dialog closes it unless it has user input', async ({ page, open }) => {
+test('a click outside a dialog closes it only if the user has typed nothing', async ({ page, open }) => {
   await open('#/topics');
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: 'Create a topic' });
@@ -57,7 +57,7 @@ test('shows the error of a request that is rejected after its dialog was closed'
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Seven is too many.');
 });
 
-test('retrying after a new cluster failed to start updates that cluster instead of creating another', async ({
+test('submitting the Create dialog again after a failed start reuses the cluster that was already created', async ({
   page,
   open,
   server,
@@ -85,7 +85,7 @@ test('retrying after a new cluster failed to start updates that cluster instead 
   expect(sent).toEqual(['workspaces.create', 'workspaces.start', 'workspaces.update', 'workspaces.start']);
 });
 
-test('the Delete records dialog requests offsets only once across cluster updates', async ({ page, open }) => {
+test('the Delete records dialog does not request offsets again when cluster updates arrive', async ({ page, open }) => {
   const seen = countFrames(page, '"topic.offsetsAt"');
   await open('#/topics/orders');
   await page.getByRole('button', { name: 'Actions for topic orders' }).click();
@@ -112,7 +112,7 @@ test('the Add partitions dialog keeps the typed count when the topic is updated'
   await expect(count).toHaveValue('12');
 });
 
-test('the partition page shows what an unclean election may lose before requesting one', async ({
+test('the partition page shows which records an unclean election may lose, before it requests the election', async ({
   page,
   open,
   server,
@@ -153,7 +153,7 @@ test('the command palette finds any of hundreds of topics by name @extended', as
   }
 });
 
-test('command palette text that matches no command starts a message search and kills no broker', async ({
+test('text typed in the command palette that matches no command starts a message search, and does not kill a broker', async ({
   page,
   open,
 }) => {
@@ -206,7 +206,7 @@ test('copying messages continues after the dialog is closed, and a notice report
   expect(from).toEqual(['orders']);
 });
 
-test('the command palette opens the offset reset dialog for the group that is already shown', async ({
+test('the command palette opens a group’s offset reset dialog while that group’s page is already open', async ({
   page,
   open,
 }) => {
@@ -239,7 +239,7 @@ test('ArrowDown moves from the search box to the first match @extended', async (
   await page.getByRole('grid', { name: 'Topics' }).focus();
   await page.keyboard.press('End');
   await page.keyboard.press('/');
-  // The active row, payments, does not match the search. inventory.changes and orders do.
+  // The search "or" matches inventory.changes and orders, but not the active row, payments.
   await page.keyboard.type('or');
   await expect(page.getByRole('row', { name: /payments/ })).toHaveCount(0);
   await page.keyboard.press('ArrowDown');
@@ -273,7 +273,11 @@ test('shows the error of a config change that is rejected after its editor was c
   await expect(notices).toContainText('retention.ms of orders was not changed (POLICY_VIOLATION)');
 });
 
-test('the leader label stays visible next to a six-digit offset @extended', async ({ page, open, server }) => {
+test('a replica’s “leader” label is not clipped next to a six-digit offset @extended', async ({
+  page,
+  open,
+  server,
+}) => {
   await open('#/cluster?view=table');
   server.freeze(true);
   const cell = page.getByRole('gridcell', { name: /: leader, log end/ }).first();

@@ -1,5 +1,5 @@
-// Runs drills through the page on real brokers: predicting the outcome, watching the run, reading the verdict,
-// replaying it, comparing two runs and downloading the report. Each state of the screen is checked with axe.
+// Runs drills (scripted failure scenarios) through the UI on real brokers. The tests predict an outcome, watch the run,
+// replay it, compare two runs and download a report. They also check accessibility with axe.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -55,7 +55,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expectAccessible(page, 'run');
 
-  // Move the replay to before the fault, when the ISR was complete, and then to after the election.
+  // Move the replay to before the fault, when the ISR is complete. Then move it to after the leader election.
   await steps.getByRole('button', { name: 'Kill the leader of payments-0' }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
   const stage = page.getByRole('list', { name: 'The stage as text' });
@@ -84,8 +84,8 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
-  // Jump to the election that a failing client waited for, and check the phases shown between the client's error and
-  // that election.
+  // Jump from a client's error to the leader election that the client waited for. Then check the phases of the client's
+  // recovery.
   await page
     .getByRole('row', { name: /drill-payments-0/ })
     .getByRole('button', { name: /^election of broker/ })
@@ -105,7 +105,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);
   await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
   await expectAccessible(page, 'waterfall');
-  // Scrolling to the end of the run must not scroll the app's frame.
+  // Scrolling to the last section must not scroll the app's frame: the status bar stays at the bottom of the window.
   await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
   await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
   expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
@@ -133,14 +133,14 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const report = readFileSync(await (await download).path(), 'utf8');
   expect(report).toContain('acks=1 and acks=all, side by side');
   expect(report).not.toMatch(/(src|href)="/);
-  // The report replays the run with no network and under its own content security policy.
+  // The downloaded report must be able to replay the run by itself, without the app.
   const reader = await page.context().newPage();
   await reader.setContent(report);
   await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');
   await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer quick \(acks=1\) lost \d+/);
   await reader.close();
 
-  // Third drill: stopping it manually clears its faults and saves the run.
+  // Third drill: stopping the drill manually heals its faults, and the run is still saved.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'min.insync.replicas=3, and a follower dies');
   await expect(steps).toContainText('Kill a follower of payments-0');
@@ -188,7 +188,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(page.getByRole('alert')).toContainText('steps is missing');
 });
 
-test('the drill timeline has a row for transactions that shows a zombie producer being fenced @extended', async ({
+test('the drill timeline shows that a zombie producer’s transaction is aborted when the producer is fenced @extended', async ({
   app,
   page,
 }) => {

@@ -1,6 +1,6 @@
 // Tests the desktop app's integration with the operating system: tray, menu, deep links, notifications and startup
-// errors. Runs only on the Electron double, because a test cannot inspect native trays and dialogs. See
-// tests/support/electron-double/host.ts for the limits of the double.
+// errors. A test cannot inspect native trays and dialogs, so these tests run only on a mock of Electron. See
+// tests/support/electron-double/host.ts for the mock's limits.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
@@ -64,7 +64,7 @@ test('the tray shows the cluster status, and clicking it restores the window', a
   expect(await isMinimized()).toBe(false);
 });
 
-test('a reloaded page gets a new session, and the old session is closed', async () => {
+test('reloading the page does not leak navigation listeners', async () => {
   const listeners = () =>
     app.evaluate(({ BrowserWindow }) =>
       BrowserWindow.getAllWindows()[0]?.webContents.listenerCount('did-start-navigation'),
@@ -129,7 +129,7 @@ test('a file dropped on the window opens as a drill, and the window does not nav
   ]);
 });
 
-test('a project file that is opened with the app offers to create its cluster', async () => {
+test('opening a highwater.yaml file with the app offers to create a cluster from it', async () => {
   const file = join(temporary.path, 'highwater.yaml');
   writeFileSync(file, 'cluster: { brokers: 1 }\ntopics: { orders: {} }\n');
   await app.evaluate(({ app: electronApp }, path) => {
@@ -141,7 +141,7 @@ test('a project file that is opened with the app offers to create its cluster', 
   await expect(dialog).toBeHidden();
 });
 
-test('notifies about a dead broker while the window is not focused, and a click opens the Events screen', async () => {
+test('shows a notification when a broker dies while the window is unfocused, and clicking it opens the Events screen', async () => {
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);
     BrowserWindow.getAllWindows()[0]?.blur();
@@ -157,7 +157,7 @@ test('notifies about a dead broker while the window is not focused, and a click 
   await expect.poll(hash).toBe('#/events');
 });
 
-test('notifies about one cluster while another cluster’s window is focused', async () => {
+test('shows a notification for one cluster while another cluster’s window is focused', async () => {
   const notificationTitles = () => app.evaluate(({ double }) => double.notifications.map(({ title }) => title));
   const request = (name: string, input: object = {}) =>
     page.evaluate(
@@ -198,7 +198,7 @@ test('notifies about one cluster while another cluster’s window is focused', a
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[1]?.close() ?? null);
 });
 
-test('menu actions apply to the focused window’s cluster, and tray actions to the home cluster', async () => {
+test('menu actions apply to the focused window’s cluster, and tray actions to the cluster that the app started with', async () => {
   await menuClick('workspace-orders-dev');
   await expect
     .poll(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getFocusedWindow()?.webContents.getURL()))
@@ -217,7 +217,7 @@ test('menu actions apply to the focused window’s cluster, and tray actions to 
   expect(await copied()).not.toBe(shown);
 });
 
-test('shows an error box with advice and exits when the cluster cannot be prepared', async () => {
+test('shows an error box with advice and exits when the data directory is unusable', async () => {
   const file = join(temporary.path, 'a-file');
   writeFileSync(file, '');
   const failing = await launchOnElectronDouble({

@@ -1,5 +1,5 @@
-// Starts the packaged app on real Electron, with its fuses set, the sandbox on and nothing from the source tree.
-// HIGHWATER_INSTALLED_APP names the executable of an installed app. Without it, the spec packages the app for Linux.
+// Starts the packaged app on real Electron, with its fuses set and the sandbox on. Set HIGHWATER_INSTALLED_APP to the
+// executable of an installed app. Otherwise this spec packages the app for Linux first.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -50,7 +50,8 @@ test('the packaged app shows its cluster, kills and restarts a broker, and shuts
       brokers: { pid: number }[];
     };
     child.kill('SIGTERM');
-    // On Windows the app is terminated at once and has no exit code. On every platform, the brokers must exit too.
+    // On Windows, SIGTERM terminates the app at once, so there is no exit code. On every platform the brokers must exit
+    // with the app.
     expect(await exited).toBe(process.platform === 'win32' ? null : 0);
     await expect.poll(() => brokers.filter(({ pid }) => isAlive(pid))).toEqual([]);
   } finally {

@@ -19,12 +19,15 @@ test.afterEach(async () => {
 });
 test.afterAll(() => temporary.remove());
 
-/** Starts the packaged app as a launcher would, for a user whose `.profile` is `profile`. */
+/**
+ * Starts the packaged app without a terminal, as a desktop launcher would. `profile` is the content of the user's
+ * `.profile`.
+ */
 async function startFromLauncher(name: string, profile: string) {
   const home = join(temporary.path, name);
   mkdirSync(join(home, 'bin'), { recursive: true });
   writeFileSync(join(home, '.profile'), profile);
-  // Set the fake HOME only for the login shell, because the Electron double needs the real HOME to find Chromium.
+  // Set the fake HOME only inside the login shell. The Electron mock needs the real HOME to find Chromium.
   writeFileSync(join(home, 'shell'), `#!/bin/sh\nHOME='${home}' exec /bin/sh "$@"\n`, { mode: 0o755 });
   const started = await launchOnElectronDouble({
     packagedMain,
@@ -45,7 +48,7 @@ function request(page: Page, endpoint: string, input: object): Promise<unknown> 
   );
 }
 
-test('the window opens without waiting for the login shell, and a probed program gets the shell’s PATH and variables', async () => {
+test('the window opens before the login shell has finished, and a user’s program still gets that shell’s PATH and variables', async () => {
   const { page, home } = await startFromLauncher(
     'launcher',
     'until [ -e "$HOME/proceed" ]; do sleep 0.1; done; export PATH="$HOME/bin:$PATH" SERVICE_TOKEN=secret',
@@ -63,14 +66,14 @@ test('the window opens without waiting for the login shell, and a probed program
     forMs: 60_000,
   };
   const started = request(page, 'probe.start', probe);
-  // Requests are handled in order, so this response shows that the probe request has arrived.
+  // Requests are received in order, so once this one is answered, `probe.start` has arrived too.
   await request(page, 'workspaces.list', {});
   writeFileSync(join(home, 'proceed'), '');
   await started;
   await expect.poll(() => existsSync(token) && readFileSync(token, 'utf8')).toBe('secret\n');
 });
 
-test('a failing login shell is reported once, and requests continue without the shell’s variables', async () => {
+test('reports a failing login shell once, and still serves requests', async () => {
   const { app: shell, page } = await startFromLauncher('broken-shell', 'exit 3');
   await expect(new ClusterPage(page).header()).toContainText('Ready');
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };

@@ -1,5 +1,5 @@
-// Tests the package that electron-builder creates: its contents, its fuses, and that the main process, preload script,
-// page and broker start from the package alone. Runs on the Electron double, and does not cover signing or installers.
+// Tests the package that electron-builder creates. It checks the package's files and Electron fuses, and that the app
+// starts from the package alone. It runs on a mock of Electron, and does not cover signing or installers.
 
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -27,7 +27,7 @@ const wantedUnpacked = [
 const allowed = /^(package\.json$|dist\/(electron|broker|drills|renderer)\/|node_modules\/)/;
 const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
 
-test('the package contains only the required files, and starts @extended', async () => {
+test('the packaged app contains only the required files, and starts a cluster @extended', async () => {
   const temporary = createTemporaryDirectory();
   try {
     const packaged = await packApp(temporary.path);
@@ -67,8 +67,8 @@ test('the package contains only the required files, and starts @extended', async
         return (globalThis as unknown as Scope).highwater.request('drill.list', {});
       });
       expect(drills.length).toBeGreaterThan(0);
-      // The packaged app must register the highwater:// URL scheme. An app run from a checkout does not, so that it
-      // cannot take the scheme from an installed app.
+      // The packaged app must register the highwater:// URL scheme. Only packaged apps do, so that a development build
+      // cannot take the scheme away from an installed app.
       const clients = await app.evaluate(
         ({ app: electronApp }) => (electronApp as unknown as { protocolClients: string[] }).protocolClients,
       );

@@ -1,6 +1,6 @@
-// Tests platform-specific behavior: opening a file at launch, system shutdown, data directories and updates. Runs on
-// the Electron double, which emits each platform's events. See tests/support/electron-double/host.ts for the limits of
-// the double.
+// Tests platform-specific behavior: opening a file at launch, system shutdown, data directories and updates. The tests
+// run on a mock of Electron that emits each platform's events. See tests/support/electron-double/host.ts for the mock's
+// limits.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -45,7 +45,7 @@ function brokerPid(data: string): number {
   return running.brokers[0]?.pid ?? 0;
 }
 
-test('on macOS, launching with a drill file opens the editor, and any other file still opens a window', async () => {
+test('on macOS, launching with a drill file opens the editor, and launching with another file opens a window and an error box', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
   const { page } = await start('finder', [`--data=${join(temporary.path, 'a')}`, `--open-file=${drill}`]);
@@ -144,7 +144,7 @@ test('an installed app downloads a new version, notifies the user, and installs 
   }
 });
 
-test('a manual update check that starts during an automatic check still reports the outcome', async () => {
+test('reports the outcome of a manual update check that starts while an automatic check is in progress', async () => {
   const waiting: ServerResponse[] = [];
   const server = createServer((_request, response) => void waiting.push(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -164,7 +164,7 @@ test('a manual update check that starts during an automatic check still reports 
   }
 });
 
-test('an ad-hoc signed macOS app links to the download page and downloads nothing', async () => {
+test('an ad-hoc signed macOS app offers a link to a new version instead of downloading it', async () => {
   const home = join(temporary.path, 'ad-hoc-home');
   mkdirSync(home);
   const codesign = `#!/bin/sh\nprintf 'Identifier=io.highwater.app\\nSignature=adhoc\\nTeamIdentifier=not set\\n' >&2\n`;

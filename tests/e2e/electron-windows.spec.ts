@@ -1,5 +1,7 @@
-// Tests the desktop app's windows: there is one per workspace, links and the menu select the right one, and their
-// bounds are restored. Runs on the Electron double, and on real Electron if it is installed (docs/TESTING.md).
+// Tests the desktop app's windows. Each workspace (a local cluster or an external connection) has its own window. Deep
+// links and the menu must select the right window, and window bounds must be restored.
+//
+// The tests run on a mock of Electron, and on real Electron if it is installed (docs/TESTING.md).
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +37,7 @@ test.afterAll(async () => {
 const menuClick = (id: string) =>
   app.evaluate(({ Menu }, name) => Menu.getApplicationMenu()?.getMenuItemById(name)?.click() ?? null, id);
 
-test('deep links and the menu focus the window that currently shows the workspace', async () => {
+test('a deep link or menu item for a cluster focuses the window that shows that cluster', async () => {
   // Sort the windows by ID, which is their order of creation. Electron lists them in no defined order.
   const windows = () =>
     app.evaluate(({ BrowserWindow }) =>
@@ -73,7 +75,7 @@ test('deep links and the menu focus the window that currently shows the workspac
   await link('highwater://cluster/orders-dev/topics');
   await expect.poll(places).toEqual(['#/cluster', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(1);
-  // A link or menu item focuses the workspace's existing window and leaves the other window's route unchanged.
+  // A deep link or menu item focuses the window that already shows its cluster. The other window stays on its screen.
   await link('highwater://cluster/rehearsal/groups');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(0);
@@ -97,7 +99,7 @@ test('deep links and the menu focus the window that currently shows the workspac
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/cluster']);
   expect((await windows()).at(-1)?.bounds).toEqual(bounds);
   await close(await newest());
-  // After the user switches workspaces inside a window, that window belongs to the new workspace.
+  // After the user switches to another cluster inside a window, deep links to that cluster reuse the window.
   const goTo = (address: string) =>
     page.evaluate((to) => {
       (globalThis as unknown as { location: { hash: string } }).location.hash = to;
@@ -121,7 +123,8 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   const isMaximized = () =>
     app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isMaximized()));
   await expect.poll(isMaximized).toEqual([true]);
-  // The next start reopens the last route, which the page stores after a short delay.
+  // Wait until the UI has stored the current route, which it does after a short delay. The next start reopens that
+  // route.
   const preferences = () => readFileSync(join(userData, 'clusters', 'preferences.json'), 'utf8');
   await expect.poll(preferences).toContain('#/cluster');
   await quit();
@@ -131,7 +134,8 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   await expect(new ClusterPage(await app.window()).header()).toContainText('Ready');
   await expect.poll(isMaximized).toEqual([true]);
   const smaller = { x: 70, y: 80, width: 1000, height: 700 };
-  // Unmaximize after evaluate() has returned: Electron may lose the pending result while the system moves the window.
+  // Unmaximize only after evaluate() has returned. Electron may lose the result of a pending evaluate() while the
+  // system moves the window.
   await app.evaluate(({ BrowserWindow }) => setImmediate(() => BrowserWindow.getAllWindows()[0]?.unmaximize()) && null);
   await expect.poll(isMaximized).toEqual([false]);
   await app.evaluate(({ BrowserWindow }, to) => BrowserWindow.getAllWindows()[0]?.setBounds(to) ?? null, smaller);

@@ -1,6 +1,6 @@
-// Tests the desktop app's built main and preload bundles with real broker processes. The spec runs on the Electron
-// double (project electron-double; see tests/support/electron-double/host.ts for its limits) and on real Electron if it
-// is installed (project electron).
+// Tests the desktop app's built main and preload bundles with real broker processes. The Playwright project
+// `electron-double` runs this spec on a mock of Electron (see tests/support/electron-double/host.ts). The project
+// `electron` runs it on real Electron, if that is installed.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -15,7 +15,10 @@ const temporary = createTemporaryDirectory();
 const data = join(temporary.path, 'cluster');
 let app: RunningDesktopApp;
 let page: Page;
-/** A server on another origin that would accept the page's requests. */
+/**
+ * A server on another origin that allows cross-origin requests, so that only the app's own security policy can block
+ * them.
+ */
 const otherOrigin = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
 const otherOriginUrl = (): string => `http://127.0.0.1:${(otherOrigin.address() as AddressInfo).port}/`;
 
@@ -45,14 +48,14 @@ function brokerPids(): number[] {
   return running.brokers.map((broker) => broker.pid);
 }
 
-/** Makes every later message box return the button with this index. */
+/** Makes every later message box respond as if the user had clicked the button with this index. */
 async function answerQuestionsWith(response: number): Promise<void> {
   await app.evaluate(({ dialog }, button) => {
     dialog.showMessageBox = () => Promise.resolve({ response: button, checkboxChecked: false });
   }, response);
 }
 
-test('the window shows the live cluster, with requests and pushes sent over IPC', async () => {
+test('the window shows the live cluster, and kills and restarts a broker over IPC', async () => {
   const cluster = new ClusterPage(page);
   await expect(cluster.header()).toContainText('Ready');
   await cluster.showTable();
@@ -80,7 +83,7 @@ test('the window shows the live cluster, with requests and pushes sent over IPC'
   expect(refused).toMatchObject({ code: 'UNKNOWN_BROKER', message: 'there is no broker 77' });
 });
 
-test('the page is sandboxed: it has no Node, only two API functions, and no access to other origins', async () => {
+test('the page is sandboxed: it cannot use Node.js or reach other origins, and its API is only request and subscribe', async () => {
   const [window] = await app.evaluate(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows().map(({ webContents }) => ({
       url: webContents.getURL(),
@@ -138,9 +141,8 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // Reload the page, retrying on failure. On real Electron, Playwright keeps waiting for the blocked navigation until
-  // another one starts. On the double, the abort of the blocked navigation may still be in flight and can cancel the
-  // reload.
+  // Reload, because on real Electron Playwright waits for the blocked navigation until another one starts. Retry,
+  // because on the Electron mock the blocked navigation's abort can cancel the reload.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).matrix()).toBeVisible();
 

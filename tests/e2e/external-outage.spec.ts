@@ -1,5 +1,5 @@
-// Tests how the page shows a failing external cluster on real processes: first one frozen broker, then all brokers
-// killed. Also checks the notice that a read-only connection shows in dialogs that would change the cluster.
+// Tests how the UI shows an outage of an external cluster: first one frozen broker, then all brokers killed. It also
+// checks that the Create topic dialog is disabled on a read-only connection.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';

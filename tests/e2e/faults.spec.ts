@@ -6,7 +6,7 @@ import { startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-test('a network cut added from a broker’s menu is listed until it is healed, and appears in the events', async ({
+test('lists a network fault added from a broker’s menu until it is healed, and records the healing as an event', async ({
   page,
 }) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });

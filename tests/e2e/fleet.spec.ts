@@ -1,4 +1,4 @@
-// Adds a broker through the page, checks that it receives its share of the replicas, and removes it again. Afterwards
+// Adds a broker through the UI, checks that it receives its share of the replicas, and removes it again. Afterwards
 // every partition must still have three replicas, and clients must see only the remaining brokers.
 
 import { expect, test } from '@playwright/test';
@@ -6,9 +6,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
-test('an added broker receives its share of the replicas, which move away again when it is removed @extended', async ({
-  page,
-}) => {
+test('replicas move to an added broker, and move away again when the broker is removed @extended', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -1,5 +1,5 @@
-// Freezes the active controller of a real cluster through the page. Another node must take over, and the frozen node
-// must become a follower when it resumes. The page is never reloaded.
+// Freezes the active controller of a real cluster through the UI. Another node must take over, and the frozen node must
+// become a follower when it resumes. The UI must show all this without a reload.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';

@@ -1,5 +1,5 @@
-// Tests two generator runs in the page: one from a schema with a hot key, which is stopped manually, and one from a
-// template, which ends at its time limit.
+// Tests the message generator through the UI. The first run generates from an Avro schema and is stopped manually. The
+// second generates from a template and ends at its time limit.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -17,9 +17,7 @@ const order = JSON.stringify({
   ],
 });
 
-test('generates messages from a schema or a template at the requested rate until stopped @extended', async ({
-  page,
-}) => {
+test('generates messages from a schema and from a template at the requested rate @extended', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];

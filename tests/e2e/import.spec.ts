@@ -24,7 +24,7 @@ const linesAsked = process.env['IMPORT_LINES'];
 const lines = Number(linesAsked ?? 20_000);
 const note = 'x'.repeat(Math.max(0, Number(process.env['IMPORT_LINE_BYTES'] ?? 0) - 110));
 
-test('imports every record of a large file exactly once across a stop and a continue @extended', async ({
+test('imports every record of a large file exactly once when the import is stopped and continued @extended', async ({
   cluster,
   page,
   browser,
@@ -113,7 +113,10 @@ function* orders(): Generator<string> {
   }
 }
 
-test('imports a compressed Avro file, and names a format that it cannot read', async ({ cluster, page }) => {
+test('imports a gzipped Avro file, and rejects a Parquet file and a truncated file with a reason', async ({
+  cluster,
+  page,
+}) => {
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'binary', numPartitions: 1 }] });

@@ -1,6 +1,5 @@
-// Plays an incident through the page. The regular screens gain an on-call bar but must not reveal the cause. The test
-// finds the cause in the client logs, fixes it on the topic's screen and reads the report. Each state is checked with
-// axe.
+// Plays an incident through the UI. An incident is an on-call exercise in which the user must diagnose a hidden fault.
+// The test finds the cause, fixes it on the topic's screen and reads the report. It also checks accessibility with axe.
 
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
@@ -18,7 +17,7 @@ function seedOf(name: string): number {
   for (let seed = 0; ; seed++) if (chooseIncident(plans, 'first', seed).name === name) return seed;
 }
 
-test('an incident is noticed from another screen, diagnosed, fixed and explained in the report', async ({
+test('a user can notice, diagnose and fix an incident, and the report explains its cause', async ({
   cluster,
   page,
 }) => {
@@ -32,13 +31,14 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
-  // Other screens look as usual, except for the on-call bar.
+  // During an incident, other screens show an on-call bar. They show the effects of the fault, but not the drill that
+  // injected it.
   await navigateToHash(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();
   await expect(page.getByRole('row', { name: /max\.message\.bytes/ }).first()).toBeVisible();
   await expect(page.getByRole('row', { name: /Drill/ })).toHaveCount(0);
-  // The "On call" navigation entry leads to the same screen as the button in the on-call bar.
+  // The "On call" entry in the navigation leads to the diagnosis form.
   const entry = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'On call' });
   await entry.click();
   await expect(entry).toHaveAttribute('aria-current', 'page');

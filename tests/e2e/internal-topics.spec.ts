@@ -1,5 +1,5 @@
-// Tests that the page treats the registry's topic `_schemas` as internal, although Kafka's metadata does not mark it
-// so.
+// Tests that the UI treats the schema registry's topic `_schemas` as internal, although Kafka's metadata does not mark
+// it as internal.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';

@@ -1,6 +1,5 @@
-// Tests the labs on real brokers:
-// - Key skew: the computed partition matches the one kafkajs chooses, the lag grows, the fix drains it, and the lab
-//   cleans up after itself.
+// Tests the labs (interactive experiments in the UI) on real brokers:
+// - Key skew: the lag grows, the fix drains it, and the lab deletes its topic and group afterwards.
 // - Delivery semantics: the lab's counts match what kafkajs reads.
 // - Rebalances: each protocol moves the expected number of partitions.
 // - Compaction and retention: kafkajs reads the expected remaining records.
@@ -27,7 +26,7 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   await expect(now).toContainText('falls behind by');
   await expect(cured).toContainText('keep their order by composite key only');
 
-  // The lookup must show the same partition that kafkajs chooses for the key.
+  // The partition that the lab computes for a key must be the one that kafkajs chooses.
   await page.getByLabel('Type a key').fill('customer-é');
   const lookup = page.getByRole('group', { name: 'Where does a key go?' });
   const partition = Number(/→ partition (\d+)/.exec((await lookup.textContent()) ?? '')?.[1]);
@@ -38,7 +37,8 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   expect(sent[0]?.partition).toBe(partition);
   await producer.disconnect();
 
-  // With plain keys, each hot key stays on one partition, however many partitions the topic has.
+  // Try another fix: keep the plain keys and double the partition count. The preview must warn that keys move to other
+  // partitions.
   await cured.getByLabel('Key of a record').selectOption('plain key');
   await cured.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
   await expect(cured).toContainText('keys move');
@@ -62,7 +62,7 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   await expect.poll(async () => (await admin.listTopics()).includes('highwater-lab-keys')).toBe(false);
   expect((await admin.listGroups()).groups.map(({ groupId }) => groupId)).not.toContain('highwater-lab-keys');
   await admin.disconnect();
-  // The members left the group explicitly instead of timing out.
+  // The lab's consumers must have left the group explicitly, not by session timeout.
   await navigateToHash(page, '#/events');
   const gone = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
   await expect(gone.first()).toContainText('left the group');
@@ -125,8 +125,8 @@ test('the compaction lab keeps the latest update of each key @extended', async (
   await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
-  // Closed segments keep only the latest record per key. The active segment, which holds half of the last 1,000
-  // updates, is not compacted. The first cleaning may have run before the last write.
+  // Poll, because the cleaner may have run before the last write. Many records remain in any case, since the active
+  // segment is never compacted.
   await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
   const left = await read();
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);

@@ -6,7 +6,10 @@ import { throwOnError, type RetryingClient } from './wire.ts';
 
 const chunkBytes = 1 << 20;
 
-/** Yields all batches in [startOffset, endOffset). A yielded batch is valid only until the next one is yielded. */
+/**
+ * Yields the partition's batches from `startOffset` until it has reached `endOffset`. The last fetch may also yield
+ * batches beyond `endOffset`.
+ */
 export async function* readBatches(
   wire: RetryingClient,
   topic: string,

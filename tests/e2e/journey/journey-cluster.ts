@@ -1,6 +1,5 @@
-// The long-lived cluster of the whole-app test (journey.spec.ts), with every feature enabled: a schema registry, SASL
-// logins, the demo traffic, and an Avro topic with two schema versions. The app runs it as a local cluster and also
-// connects to it as an external one.
+// The cluster that all tests in journey.spec.ts share. It has a schema registry, SASL logins, demo traffic and an Avro
+// topic with two schema versions. The app runs it as a local cluster, and also connects to it as an external cluster.
 
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
@@ -26,8 +25,8 @@ export const customerRecords = Array.from({ length: 60 }, (_, index) => ({
 }));
 
 /**
- * Encodes Avro strings shorter than 64 bytes with Confluent's framing. It is independent of Highwater's codec, so that
- * the codec is not tested against itself.
+ * Encodes an Avro record of string fields, each shorter than 64 bytes, with Confluent's framing. It avoids Highwater's
+ * own codec, so that the codec is not tested against itself.
  */
 function framed(schemaId: number, strings: string[]): Buffer {
   const fields = strings.flatMap((text) => [Buffer.of(text.length * 2), Buffer.from(text)]);
@@ -36,7 +35,7 @@ function framed(schemaId: number, strings: string[]): Buffer {
 
 export class JourneyCluster {
   readonly cluster: TestCluster;
-  /** A third-party client, logged in as a user. */
+  /** A kafkajs client that logs in with SCRAM. */
   readonly kafka: Kafka;
   readonly admin: Admin;
   readonly connectWorker: FakeConnectWorker;
@@ -107,8 +106,8 @@ export class JourneyCluster {
   }
 
   /**
-   * Sets a Kafka Connect URL on both the local cluster and the external connection. The sink connector `json` reads the
-   * topic `customers` as the group `audit`.
+   * Registers the fake Kafka Connect worker with both the local cluster and the external connection. It also configures
+   * the worker's sink connector `json` to read the topic `customers` as the group `audit`.
    */
   async #addConnectWorker(): Promise<void> {
     this.connectWorker.kafkaClusterId = this.cluster.ready.clusterId;

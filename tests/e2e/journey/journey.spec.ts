@@ -1,5 +1,6 @@
-// Tests the whole app on one long-lived cluster with every feature enabled, both as a local cluster and as an external
-// connection. It finds bugs that appear only when features are combined. Add each new screen or feature here.
+// Tests the whole app on one shared cluster that has many features enabled. Most tests run twice: on the local cluster,
+// and on an external connection to it. This finds bugs that appear only when features are combined, so add a test for
+// each new screen or feature here.
 
 import { readFile } from 'node:fs/promises';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
@@ -95,7 +96,7 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the Health screen reports an at-risk topic, proposes a fix, and predicts the effect of losing the topic’s broker', async ({
+    test('the Health screen reports a single-replica topic, offers a fix, and predicts that the topic goes offline without its broker', async ({
       page,
       journey,
     }) => {
@@ -123,7 +124,7 @@ for (const [kind, prefix] of [
     });
 
     if (kind === 'local') {
-      test('the course keeps its progress, glossary terms show explanations, and drills do not reveal their outcome in advance', async ({
+      test('the Learn screen keeps course progress and explains terms, and the drill library hides each drill’s outcome', async ({
         page,
         journey,
       }) => {
@@ -155,7 +156,11 @@ for (const [kind, prefix] of [
       });
     }
 
-    test('live screens update without restarting their queries', async ({ page, journey, watch }) => {
+    test('screens with live data update without restarting their queries or subscriptions', async ({
+      page,
+      journey,
+      watch,
+    }) => {
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('region', { name: 'Stage' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
@@ -170,7 +175,7 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the live view keeps adding messages, and stays paused after Pause is clicked', async ({
+    test('the live message list keeps growing, and stays paused after Pause is clicked', async ({
       page,
       journey,
       watch,
@@ -188,7 +193,7 @@ for (const [kind, prefix] of [
       await expect(pause).toBeHidden();
     });
 
-    test('leaders, offsets and lag agree with kafkajs', async ({ page, journey }) => {
+    test('the leaders, offsets and lag in the UI match what kafkajs reports', async ({ page, journey }) => {
       const { admin } = journey;
       const byPartition = <T>(rows: readonly T[], partitionOf: (row: T) => number) =>
         rows.toSorted((a, b) => partitionOf(a) - partitionOf(b));
@@ -218,10 +223,13 @@ for (const [kind, prefix] of [
       await expect.poll(async () => (await column(grid, 'Topic')).toSorted()).toEqual(userTopics.toSorted());
     });
 
-    test('a filtered search covers both schema versions', async ({ page, journey }) => {
+    test('a filter expression matches records written with either of two schema versions', async ({
+      page,
+      journey,
+    }) => {
       const releaseValidation = await holdRequests(page, 'messages.checkExpression');
-      // Start past the last record, so that no record is decoded before the search and the search must look up both
-      // schema versions itself.
+      // Start beyond the last record, so that no schema is loaded yet. The search must then load both schema versions
+      // itself.
       await open(page, journey, 'messages/customers?from=offset&offset=1000');
       const wanted = customerRecords.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
       await page.getByLabel('Filter expression').fill('value.country == "NO" or value.name == "customer-7"');
@@ -258,7 +266,7 @@ for (const [kind, prefix] of [
       await next.close();
     });
 
-    test('a connector’s page shows the root cause of a failure and related links, and editing its config keeps the password', async ({
+    test('a failed connector shows its root cause, and editing its config keeps the hidden password', async ({
       page,
       journey,
     }) => {
@@ -308,7 +316,7 @@ for (const [kind, prefix] of [
   });
 }
 
-test('the connection form asks which configuration profile to import, and clears the password when the profile changes', async ({
+test('importing a config file with several profiles asks which one to use, and switching profiles clears the password', async ({
   page,
   journey,
 }) => {
@@ -340,7 +348,7 @@ test('the clone dialog previews the selected topics', async ({ page, journey }) 
   await expect(clusters.dialog().getByRole('button', { name: 'Clone', exact: true })).toBeDisabled();
 });
 
-test('dropping a project file together with its seed data creates and starts the project’s cluster', async ({
+test('dropping a highwater.yaml file and its seed data on the window creates and starts a cluster with that data', async ({
   page,
   journey,
 }) => {

@@ -1,5 +1,5 @@
-// Watches a page for problems that no single assertion would notice: console errors, and queries or subscriptions that
-// restart while the user does nothing.
+// Watches a page for problems that no single assertion would notice: uncaught errors, console errors, and queries or
+// subscriptions that restart while the user does nothing.
 
 import { expect, type Page } from '@playwright/test';
 
@@ -16,7 +16,7 @@ export class PageErrorWatcher {
   readonly #starts: string[] = [];
   #lastUpdateMs = 0;
 
-  /** Create the watcher before the page's first navigation. */
+  /** Create the watcher before the page's first navigation, or it will miss the page's WebSocket. */
   constructor(page: Page) {
     page.on('pageerror', (error) => this.errors.push(`${page.url()}: ${error.message}`));
     page.on('console', (message) => {
@@ -33,8 +33,8 @@ export class PageErrorWatcher {
   }
 
   /**
-   * Stays on a loaded screen until cluster updates have arrived for several seconds, and expects that no query or
-   * subscription restarts.
+   * Waits on the current screen while cluster updates arrive for 2.5 seconds. Fails if any query or subscription
+   * restarts in that time.
    */
   async stay(): Promise<void> {
     const known = this.#starts.length;
