@@ -1,6 +1,6 @@
-// Measures a baseline: what plain Node needs on this machine for work that brokers cannot avoid, namely creating the
-// files of 10,000 partitions and exchanging the messages of an idle cluster. A Highwater result near this baseline
-// cannot improve much.
+// Measures how much time and CPU plain Node needs for two tasks that no broker can avoid: creating the files of 10,000
+// partitions, and exchanging an idle cluster's messages. This is a lower bound for Highwater's results on the same
+// machine.
 
 import { fork } from 'node:child_process';
 import { closeSync, ftruncateSync, mkdirSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
@@ -14,8 +14,8 @@ const partitionCount = 10_000;
 const indexBytes = 10 * 1024 * 1024;
 const restSeconds = 20;
 /**
- * The poll interval and message sizes of an idle cluster with Kafka's defaults. Each of the three brokers polls the
- * other two, and two brokers also poll the controller on two more connections.
+ * The Fetch interval and message sizes of an idle cluster with Kafka's defaults. Each of the three brokers polls the
+ * other two. The two brokers that are not the active controller each poll it on two more connections.
  */
 const pollMs = 500;
 const pollBytes = 71;

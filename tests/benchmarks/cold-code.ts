@@ -10,8 +10,8 @@ import { median } from './parts/figures.ts';
 const version = 17;
 const sampleCount = 31;
 /**
- * The number of warm-up calls. It is enough for V8 to compile the code with its baseline compiler, which is the state
- * of a broker's code in its first minute.
+ * The number of warm-up calls. After this many, V8 runs the code in its baseline tier, as it does a broker's code
+ * during the first minute.
  */
 const warmUpCount = 200;
 

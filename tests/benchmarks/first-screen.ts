@@ -19,7 +19,7 @@ const rounds = 5;
 type Times = { readonly shownMs: number; readonly readyMs: number };
 
 /**
- * Polls until the element is visible. Playwright's own waiting polls at growing intervals, which would add up to half a
+ * Polls until the element is visible. Playwright's `waitFor` backs off between checks, which would add up to half a
  * second to the measured time.
  */
 async function waitUntilVisible(locator: Locator): Promise<void> {

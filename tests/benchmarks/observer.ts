@@ -1,4 +1,4 @@
-// Inspects a cluster over the Kafka protocol, as a client would: live brokers, leaders, ISRs and log end offsets.
+// Inspects a cluster over the Kafka protocol, as a client would: live brokers, leaders, ISRs and high watermarks.
 
 import { RpcClient } from '../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../main/wire/protocol/errors.ts';
@@ -66,7 +66,10 @@ export class ClusterObserver {
     return this.#ask(from, (connection) => connection.send(metadataApi, { topics, allowAutoTopicCreation: false }));
   }
 
-  /** Returns null if the topic does not exist or one of its partitions has no leader. */
+  /**
+   * Returns the topic's id and partitions. Returns null if the topic does not exist, or if a partition has no leader or
+   * reports an error other than REPLICA_NOT_AVAILABLE.
+   */
   async topic(name: string, from?: number): Promise<ObservedTopicMetadata | null> {
     const view = (await this.metadata(name, from)).topics[0];
     if (view === undefined || view.errorCode !== 0) return null;

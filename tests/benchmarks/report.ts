@@ -24,7 +24,7 @@ export function formatResultTable(figures: readonly BenchmarkMetric[], results: 
   return [line(head), rule, ...body.map(line)].join('\n');
 }
 
-/** Formats the median, followed by the range if there are several samples. */
+/** Formats the median, followed by the range if the samples differ. */
 export function formatSamples(samples: readonly number[]): string {
   const [min, max] = [Math.min(...samples), Math.max(...samples)];
   return min < max ? `${show(median(samples))} (${show(min)}–${show(max)})` : show(median(samples));

@@ -27,7 +27,8 @@ import { throughputBenchmark } from './parts/throughput.ts';
 import { measureMachineCpuPercent } from './processes.ts';
 import { formatResultsAsJson, formatResultTable } from './report.ts';
 
-// The benchmarks in the order in which they run. Those after `coldVersusWarmBenchmark` find a warm cluster.
+// The benchmarks in the order in which they run within each timeout profile. `coldVersusWarmBenchmark` warms up the
+// cluster for the later ones that use its profile.
 const parts: readonly Benchmark[] = [
   idleClusterBenchmark,
   coldVersusWarmBenchmark,

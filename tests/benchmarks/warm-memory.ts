@@ -1,7 +1,8 @@
-// On a virtual machine, the host may reclaim memory that has been unused for a while. The first touch of each such page
-// then costs several times more than writing to it (measured for 1 GB of page cache: 2.7 CPU seconds on fresh pages,
-// 0.3 otherwise). Replicas write three times the produced volume, so this effect would dominate the results of both
-// Highwater and Kafka.
+// Touches memory before a benchmark, so that page faults in a virtual machine's host do not distort the results.
+//
+// The host may reclaim memory that has been unused for a while, and the first write to such a page is slow. Filling 1
+// GB of page cache took 2.7 CPU seconds on reclaimed pages and 0.3 otherwise. With three replicas, this cost would
+// dominate the results of both Highwater and Kafka.
 
 import { spawn } from 'node:child_process';
 

@@ -1,6 +1,8 @@
-// The clients of a fault campaign (a run of random faults on a real cluster): idempotent producers with Kafka's retry
-// rules, tailing consumers at both isolation levels, and a consumer group with changing members. All their responses
-// are recorded in one history.
+// The clients of a fault campaign, which injects random faults into a real cluster. All responses that they receive are
+// recorded in one history. The clients are:
+// - idempotent producers with Kafka's retry rules,
+// - tailing consumers at both isolation levels,
+// - a consumer group whose members join and leave.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';

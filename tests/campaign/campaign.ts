@@ -30,8 +30,8 @@ export type CampaignOutcome = {
   readonly counts: HistoryCounts;
   readonly troubles: ReadonlyMap<CampaignFaultKind, number>;
   /**
-   * The number of retried batches that were rejected although they were already in the log. As in Kafka, a recovered
-   * log remembers only one batch per producer instead of five.
+   * The number of retried batches that a broker rejected although they were already in its log. This is expected: as in
+   * Kafka, a broker that has recovered its log remembers only each producer's last batch instead of the last five.
    */
   readonly refusedSequences: number;
   readonly violations: readonly string[];

@@ -30,7 +30,7 @@ export type FaultInjectorOptions = {
   readonly note: (text: string) => void;
 };
 
-/** The maximum time that a broker takes to exit after its disk has failed. */
+/** The time that a broker is given to exit after its disk has failed. */
 const exitMsMax = 1500;
 
 /**
@@ -69,9 +69,11 @@ export class FaultInjector {
   /** Brokers that are currently subject to a fault. */
   readonly #busy = new Set<number>();
   /**
-   * True from just before a power loss until all replicas are in sync again. No other unclean shutdown may start in
-   * that time. Kafka assumes that any broker that shut down uncleanly, even by a kill, may have lost data (KIP-966). It
-   * tolerates at most min.insync.replicas − 1 such brokers at once, which is one in this cluster.
+   * True from just before a simulated power loss until all replicas are in sync again. While it is true, no other
+   * unclean shutdown is injected.
+   *
+   * Kafka assumes that a broker may have lost data after any unclean shutdown, even a kill (KIP-966). It tolerates only
+   * min.insync.replicas − 1 such brokers at once, which is one in this cluster.
    */
   #isPowerWindow = false;
   #killing = 0;
@@ -195,8 +197,8 @@ export class FaultInjector {
       );
       await sleep(durationMs);
       await control.clearFault(fault.id);
-      // Wait before checking whether the broker must be restarted. As in Kafka, a failed log directory stays failed
-      // after the fault is cleared, so the broker may still be exiting.
+      // Give the broker time to exit before checking whether it needs a restart. As in Kafka, a failed log directory
+      // stays failed even after the fault is cleared.
       await sleep(exitMsMax);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {

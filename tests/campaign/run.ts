@@ -1,5 +1,5 @@
-// `npm run campaign -- --minutes 10 --seed 1` runs a random schedule of kills, freezes, stops, network cuts and power
-// losses against a real cluster under load, and prints the verdict. Run `npm run build` first.
+// `npm run campaign -- --minutes 10 --seed 1` injects random process, network, disk and clock faults into a real
+// cluster under load, and prints the verdict. Run `npm run build` first.
 
 import { parseArgs } from 'node:util';
 import { runCampaign } from './campaign.ts';

@@ -1,6 +1,6 @@
-// `npm run check-campaign` kills every broker and every rack of an Apache Kafka cluster in turn. Each time, it compares
-// three results: the prediction of `highwater check`, its rehearsal on a clone, and the outcome that Kafka's Java
-// clients observe.
+// `npm run check-campaign` tests outage predictions against Apache Kafka by killing each broker and each rack in turn.
+// The outcome that Kafka's Java clients observe must match both the prediction of `highwater check` and its rehearsal
+// of the outage on a local clone.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -34,8 +34,8 @@ const nameOf = ({ without, downBefore }: Outage): string =>
   downBefore.length === 0 ? without : `${without} after broker:${downBefore.join()}`;
 
 /**
- * Sorts the lists of an outcome for comparison. It omits the `witness-` groups, which OutageWitness.java uses only to
- * test writes to `__consumer_offsets`.
+ * Sorts an outcome's lists so that outcomes can be compared. Groups named `witness-*` are dropped, because
+ * OutageWitness.java creates them only to test writes to `__consumer_offsets`.
  */
 function normalize({ offline, writesRefused, groupsStopped, quorumLost }: OutageOutcome): OutageOutcome {
   return {

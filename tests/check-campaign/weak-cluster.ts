@@ -11,7 +11,7 @@ import { retry, RetryingClient, throwOnError } from '../compatibility/kafka-open
 
 export const racks: Readonly<Record<string, readonly number[]>> = { a: [1, 2], b: [3, 4], c: [5] };
 export const brokerIds = Object.values(racks).flat();
-/** Rack a holds a majority of the voters, so the campaign covers the loss of a rack both with and without a quorum. */
+/** Two of the three voters are in rack `a`. Losing that rack loses the quorum, and losing any other rack does not. */
 const voterIds = [1, 2, 5];
 
 type WeakTopic = {
@@ -190,8 +190,8 @@ export class WeakCluster {
       'auto.create.topics.enable': 'false',
       'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
       'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
-      // Keep leaders from moving between the prediction and the kill. When the quorum is lost, no new leaders are
-      // elected, so the outcome depends on which brokers lead at that time.
+      // Keep leaders from moving between the prediction and the kill. Without a quorum no leaders are elected, so the
+      // outcome depends on which brokers were the leaders.
       'auto.leader.rebalance.enable': 'false',
       // The remaining settings are tuned for running five JVMs on a small machine.
       'controller.quorum.election.timeout.ms': '2000',

@@ -18,8 +18,8 @@ import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
 import { searchFiles } from './search-files.ts';
 
 /**
- * A record as `clients.py read` prints it. `fields` maps each mask path, such as `value.email`, to the contents of that
- * key, header or value field.
+ * A record as printed by `clients.py read`. `fields` holds its key, headers and value fields by path, such as
+ * `value.email`.
  */
 type ReadRecord = {
   readonly topic: string;
@@ -36,8 +36,8 @@ type Source = { readonly records: readonly ReadRecord[]; readonly description: D
 const pythonPackage = 'confluent-kafka[avro,json,protobuf,schemaregistry]==2.16.2';
 const secret = 'the secret of the clone campaign';
 /**
- * The mask paths whose original values are searched for in the clone's files. Those values are long enough not to occur
- * by chance.
+ * The masked fields whose original values must not appear in the clone's files. Only these fields are searched for,
+ * because their values are too long to occur by chance.
  */
 const searchedPaths = ['key', 'headers.token', 'value.email', 'value.id', 'value.card'];
 const maskedPaths = [...searchedPaths, 'value.born', 'value.salary', 'value.tier'];
@@ -111,8 +111,8 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
     );
     for (const path of keptPaths) assert.equal(fields[path], present(original.fields[path], path));
     for (const path of maskedPaths) assert.notEqual(present(fields[path], path), original.fields[path]);
-    // Check that equal inputs get the same mask in every topic. Skip `value.tier` in the topic `plain`, which has no
-    // schema, so that the field is masked as free text instead of as an enum.
+    // Check that equal inputs get the same mask in every topic. `value.tier` is skipped in the schemaless topic
+    // `plain`, where it is masked as free text instead of as an enum.
     for (const path of ['key', 'value.email', 'value.id', ...(topic === 'plain' ? [] : ['value.tier'])]) {
       const input = present(original.fields[path], path);
       assert.equal(fields[path], masks.get(input) ?? fields[path], `${path} has another mask in ${topic}`);
@@ -130,7 +130,7 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
   return records;
 }
 
-/** Kills a slow copy with SIGKILL once it has written to its second topic. */
+/** Starts a rate-limited clone and kills it with SIGKILL once it has written records to the topic `json`. */
 async function interruptClone(home: string, args: readonly string[]): Promise<void> {
   const { child, ended } = startClone(home, [...args, '--rate', '0.03']);
   const isWritten = (path: string): boolean => /\bjson-0.\d+\.log$/.test(path) && statSync(join(home, path)).size > 0;
@@ -186,7 +186,7 @@ async function main(jars: string): Promise<void> {
     await runCommand(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', pythonPackage]);
   }
   const kafka = await startApacheKafka(jars, buildClusterOptions('one node with guests'));
-  // Apache Kafka has no schema registry, so a local cluster provides the source's.
+  // Apache Kafka has no schema registry, so start a Highwater cluster whose registry serves the source cluster.
   const registry = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const address = { bootstrap: kafka.bootstrap, schemaRegistryUrl: registry.ready.schemaRegistryUrl };

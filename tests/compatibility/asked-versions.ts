@@ -1,4 +1,5 @@
-// Stores which API versions each third-party client requested. docs/reports/protocol.md is generated from this file.
+// Reads and writes asked-versions.json, which lists the API versions that each third-party client requested.
+// docs/reports/protocol.md is generated from that list.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
-// The clients of the compatibility matrix, the codecs that each supports, and how each is installed. Installations go
-// into a cache directory outside the repository. A client whose prerequisites are missing is reported as "not here".
+// Lists the clients of the compatibility matrix, with their supported codecs and installation steps. Clients are
+// installed into a cache directory outside the repository. The report shows "not here" for a client whose prerequisites
+// are missing.
 
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';

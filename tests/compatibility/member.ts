@@ -50,7 +50,7 @@ export class GroupMemberProcess {
     if (stdout !== null) createInterface({ input: stdout }).on('line', (line) => this.#onLine(line));
   }
 
-  /** Throws if the program has exited unexpectedly. */
+  /** Throws if the program has already exited. */
   check(): void {
     if (this.#exitCode !== null) throw new Error(`a member ended with ${this.#exitCode}: ${this.#stderr()}`);
   }

@@ -1,5 +1,5 @@
-// Generates docs/reports/protocol.md, which compares the API versions advertised on a running broker's two listeners
-// with those of Kafka 4.3.1.
+// Generates docs/reports/protocol.md. It compares the API versions that Highwater and Kafka 4.3.1 advertise on their
+// client and controller listeners.
 
 import { listKafkaAdvertisedVersions, apis } from '../../main/wire/protocol/api-keys.ts';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';

@@ -125,8 +125,8 @@ async function main(): Promise<number> {
 }
 
 /**
- * Runs a program through a proxy to record the API versions that it requests. The output of this run contains the
- * proxy's ports, so it is not compared with other runs.
+ * Runs a program through a proxy to record the API versions that it requests. The program's output then contains the
+ * proxy's ports, so it is not comparable with that of other runs.
  */
 async function noteVersions(
   program: ThirdPartyProgram,

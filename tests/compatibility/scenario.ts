@@ -1,5 +1,5 @@
-// The steps of the compatibility matrix that every client must pass. All assertions are in this file. The client
-// programs only run commands and print the results.
+// The steps of the compatibility matrix that every client must pass. The client programs only run commands and print
+// the results. The assertions are in this file and in transactions.ts.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
@@ -140,8 +140,8 @@ class Journey {
   }
 
   /**
-   * Waits until all offsets are committed and then adds a second group member. The rebalance must therefore neither
-   * repeat nor skip a record.
+   * Adds a second group member and checks that the rebalance neither repeats nor skips a record. It first waits until
+   * all offsets are committed, since uncommitted records could legitimately be read twice.
    */
   async secondJoins(): Promise<void> {
     await this.untilCommitted();
@@ -241,7 +241,10 @@ class Journey {
     }
   }
 
-  /** Checks that every record numbered `first` or later was read once, unchanged, and without gaps in its partition. */
+  /**
+   * Checks that every record whose number is at least `first` was read exactly once and unchanged. Also checks that
+   * each partition's records are in order, with no gaps in their offsets.
+   */
   #checkContents(records: readonly ConsumedRecord[], first: number): void {
     const expected = [...this.#written].filter(([n]) => n >= first);
     const seen = new Set<number>();

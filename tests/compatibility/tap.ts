@@ -1,5 +1,5 @@
-// A proxy between a client and the brokers that records which versions of which APIs the client requests. Broker ports
-// in responses are replaced with the proxy's ports, so the client stays on the proxy whichever broker it contacts.
+// A proxy that records the API versions that a client requests. It rewrites the broker ports in Metadata,
+// FindCoordinator and DescribeCluster responses, so that all of the client's connections go through the proxy.
 
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { NodeAddress } from '../benchmarks/clusters/cluster.ts';

@@ -1,6 +1,8 @@
-// The `transactions` step. It checks that a read_committed consumer sees exactly the records that the client program
-// reported as committed, that aborted records are in the log but invisible, that offsets sent in aborted transactions
-// are not committed, and that a producer is fenced when another one takes its transactional id.
+// The `transactions` step of the compatibility matrix. It checks that:
+// - a read_committed consumer sees exactly the records that the client program reported as committed,
+// - aborted records are in the log,
+// - offsets sent in aborted transactions are not committed,
+// - a producer is fenced when another one takes its transactional id.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
@@ -12,8 +14,8 @@ const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
 const committedCount = 71;
 /**
- * The expected committed offsets, as `partition:offset`. Transaction t commits offset t + 1 for partition t % 3, and
- * every transaction for partition 1 is aborted.
+ * The expected committed offsets, as `partition:offset`. Transaction N (0 to 9) sends offset N + 1 for partition N % 3.
+ * Transactions 1, 4 and 7 abort, so partition 1 has no committed offset.
  */
 const committedOffsets = '0:10 1:-1 2:9';
 
@@ -46,8 +48,8 @@ export async function checkTransactions(
 }
 
 /**
- * Waits for the expected offsets of the group named after the transactional id. They become visible once the
- * transaction markers are written.
+ * Waits until the group's committed offsets equal `committedOffsets`. Transactional offsets become visible only after
+ * the transaction markers are written.
  */
 async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promise<void> {
   const admin = kafka.admin();

@@ -1,5 +1,5 @@
-// Starts an Apache Kafka cluster of combined nodes (three by default) from a directory of jars. Nodes are formatted and
-// started as by Kafka's scripts: kafka-storage (kafka.tools.StorageTool) and kafka-server-start (1 GB heap, G1).
+// Starts an Apache Kafka cluster of combined nodes (three by default) from a directory of jars. Nodes are formatted as
+// kafka-storage does, and started with the JVM options of kafka-server-start (G1 and, by default, a 1 GB heap).
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

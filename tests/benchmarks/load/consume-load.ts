@@ -18,7 +18,7 @@ const timeoutMs = 30_000;
 
 export type ConsumeResult = { readonly records: number; readonly seconds: number };
 
-/** Reads every partition from its beginning to its end. */
+/** Reads every partition from offset 0 up to its offset in `ends`. */
 export async function runConsumeLoad(
   view: ObservedTopicMetadata,
   nodes: readonly NodeAddress[],

@@ -1,5 +1,5 @@
-// Writes one record with acks=all to each of thousands of partitions. An acknowledged write proves that a partition's
-// replicas exist. The metadata does not, because it lists them as in sync from the moment of creation.
+// Writes one record with acks=all to each of thousands of partitions, to prove that their replicas exist. Metadata
+// cannot prove that, because it lists replicas as in sync as soon as the topic is created.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';

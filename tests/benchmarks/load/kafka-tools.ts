@@ -26,7 +26,7 @@ export async function measureProducerThroughput(target: ToolTarget, records: num
   const options = ['--throughput', '-1', '--command-property', 'acks=all', 'batch.size=65536'];
   const output = await runTool('ProducerPerformance', target, records, options);
   if (lastNumber(output, /^(\d+) records sent/gm) !== records) throw new Error(`records were not sent: ${output}`);
-  // The tool's own "MB/sec" counts mebibytes.
+  // Compute MB/s from the record rate, because the tool's "MB/sec" is really MiB/s.
   return (lastNumber(output, /([\d.]+) records\/sec/g) * toolRecordBytes) / 1e6;
 }
 

@@ -1,5 +1,5 @@
-// A timer that is accurate to 0.1 ms. Node's timers fire 0.7 ms late at the median, which is as long as a record takes
-// to reach its consumer and would dominate the measured latency.
+// A timer that is accurate to 0.1 ms. Node's timers fire 0.7 ms late at the median. That is about as long as the
+// end-to-end latency itself, so they would distort the measurement.
 
 import { Worker } from 'node:worker_threads';
 

@@ -83,7 +83,10 @@ export class PacedProducer {
     return new PacedProducer(lanes, laneOf);
   }
 
-  /** Sends `recordAt(n)` when record n is due, and resolves with the due time of each record. */
+  /**
+   * Sends `count` records at a fixed rate, calling `recordAt(n)` to create each one. Resolves with the scheduled send
+   * time of every record.
+   */
   async run(count: number, perSecond: number, recordAt: (n: number) => NewRecord): Promise<Float64Array> {
     const dueMs = new Float64Array(count);
     let next = 0;

@@ -5,7 +5,7 @@ import type { CompressionType } from '../../../main/wire/records/compression-typ
 
 export const recordBytes = 1024;
 export const batchBytesMax = 64 * 1024;
-/** Overhead of a 1 KB record: length, attributes, deltas, key length and header count. */
+/** An upper bound on the encoding overhead of a 1 KB record: its lengths, attributes, deltas and header count. */
 const recordOverheadBytes = 16;
 
 const names = 'order customer payment basket invoice region status created product quantity'.split(' ');

@@ -1,5 +1,5 @@
-// Measures the overhead of accounting for response memory, on a server that only sends records. It compares CPU per GB
-// with and without the memory limit, alternating within one process that also runs the client.
+// Measures the CPU overhead of the response memory limit. A minimal server answers Fetch requests with records,
+// alternately with and without the limit. The client runs in the same process.
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { ResponseMemoryLimiter } from '../../../main/wire/net/response-memory.ts';

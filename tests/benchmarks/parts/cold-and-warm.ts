@@ -1,7 +1,8 @@
-// Repeats the same latency and throughput measurements in several passes on a new cluster. The first pass gives the
-// cold results, which is the performance that a test suite sees on a freshly started cluster. Passes continue until the
-// results stop improving, and the last passes give the warm results. The difference matters most for Kafka, whose JVMs
-// compile their code during the first minutes of load.
+// Measures latency and throughput on a new cluster, in repeated passes. The first pass gives the cold results, which a
+// test suite would see on a freshly started cluster. Passes continue until the results stop improving, and the last
+// ones give the warm results.
+//
+// The difference matters most for Kafka, whose JVMs compile their code during the first minutes of load.
 
 import { median, type Benchmark, type BenchmarkContext, type BenchmarkMetric } from './figures.ts';
 import { latencyBenchmark } from './latency.ts';
@@ -16,7 +17,10 @@ const passLatencySeconds = 6;
 const measured = steps.flatMap(({ figures }) => figures).filter(({ key }) => key !== 'latency-p999');
 /** The keys of the metrics that decide whether the cluster has warmed up. Lower is better for all of them. */
 const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-cpu-acks-all-none'];
-/** The cluster is warm once this many consecutive passes have not beaten the best earlier pass by `improvementMin`. */
+/**
+ * The number of consecutive passes without improvement after which the cluster counts as warm. An improvement must beat
+ * the best earlier pass by `improvementMin`.
+ */
 const steadyPassCount = 2;
 const improvementMin = 0.05;
 /** Kafka gets at least this much load before its warm passes, so that two noisy passes cannot end its warm-up early. */

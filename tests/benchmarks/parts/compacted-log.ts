@@ -1,4 +1,4 @@
-// A topic whose batches all have the same keys, so that compaction shrinks it to about a hundredth.
+// A compacted topic for benchmarks. Every batch repeats the same keys, so compaction removes almost all of the data.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -34,7 +34,7 @@ export class CompactedLog {
     return new CompactedLog(name, topicId, leader, await connectClient(leader));
   }
 
-  /** Writes 96 MB and resolves once compaction has reduced the log to less than a third. */
+  /** Writes about 87 MB and resolves once compaction has reduced the log to less than a third of that. */
   async fillAndShrink(): Promise<void> {
     const timestamp = Date.now();
     const value = Buffer.alloc(200, 'x');

@@ -19,8 +19,8 @@ const cpu: BenchmarkMetric = { key: 'compaction-cpu', title: 'broker CPU for tha
 
 const pauseMs = 1000;
 /**
- * The log cleaner's default backoff. After shortening the backoff, the benchmark waits this long, because the cleaner
- * may still be sleeping for the default duration.
+ * The log cleaner's default backoff. The benchmark waits this long after lowering the backoff, because the cleaner may
+ * already have begun a sleep of the default length.
  */
 const formerPauseMs = 15_000;
 

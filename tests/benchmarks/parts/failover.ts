@@ -44,8 +44,7 @@ async function round({ cluster, note, say }: BenchmarkContext, victimIs: 'leader
   const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
-  // Watch a partition that the controller does not lead, so that leader and controller failures are measured
-  // separately.
+  // Watch a partition whose leader is not the active controller. Killing one of the two then leaves the other running.
   const watched = view.partitions.find(({ leaderId }) => !isController(leaderId));
   if (watched === undefined) throw new Error(`broker ${controller.id} is controller and leads everything`);
   const victim = victimIs === 'leader' ? watched.leaderId : controller.id;

@@ -42,8 +42,8 @@ export type BenchmarkContext = {
 export type Benchmark = {
   readonly name: string;
   /**
-   * The timeout profile for both Highwater and Kafka. Benchmarks that do not measure failover need long timeouts, so
-   * that brokers keep their sessions under load.
+   * The timeout profile for both Highwater and Kafka. Benchmarks with heavy load need the long timeouts of `kafka`, so
+   * that brokers keep their sessions.
    */
   readonly profile: ProfileName;
   readonly figures: readonly BenchmarkMetric[];

@@ -1,5 +1,6 @@
-// Measures the impact of misbehaving clients: 100 that request records or configs and never read the responses, and
-// thousands of corrupted requests. It reports the brokers' memory and CPU, and the delay for other clients.
+// Measures how misbehaving clients affect the brokers' memory and CPU and the latency of other clients. In one case,
+// 100 clients request records or configs and never read the responses. In the other, clients send thousands of
+// corrupted requests.
 
 import type { Socket } from 'node:net';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
@@ -26,8 +27,8 @@ const recordBytes = 500_000;
 const damagedRequests = 2000;
 const atOnce = 50;
 /**
- * The time to wait before measuring memory, so that the broker has built every response that it will buffer for the
- * non-reading clients.
+ * The time to wait before measuring memory, so that the broker can finish building responses for the clients that never
+ * read.
  */
 const settleMs = 5000;
 /** The last Fetch version that identifies topics by name. */
@@ -63,8 +64,8 @@ async function fill(node: NodeAddress, name: string, topicId: string): Promise<v
 }
 
 /**
- * Opens connections that each send the request once and never read the response. Returns the memory, in MB, of the
- * broker that then uses the most.
+ * Opens connections that each send the request once and never read the response. Returns the highest memory use of any
+ * broker, in MB.
  */
 async function measureNonReadingClients(
   { cluster }: BenchmarkContext,

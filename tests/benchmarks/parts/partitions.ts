@@ -1,6 +1,6 @@
-// Measures a cluster with thousands of partitions: creation time, idle cost, failover time after a SIGKILL, catch-up
-// time, and the delay for other clients meanwhile. CPU time is reported too, because it is not distorted on a shared
-// machine.
+// Measures a cluster with thousands of partitions: topic creation, idle cost, failover after a SIGKILL, and catch-up
+// after a restart. It also records how long other clients wait. CPU time is reported next to elapsed time, because
+// other load on the machine distorts it less.
 
 import { pause, pollUntil } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs } from '../load/bystander.ts';
@@ -55,7 +55,7 @@ export const manyPartitionsBenchmark: Benchmark = {
   ],
   run: async ({ cluster, observer, options, note, say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
-    /** Waits until the metadata that `from` reports satisfies `isRight` for every partition. */
+    /** Polls the metadata until every partition of the benchmark's topics satisfies the predicate. */
     const all = async (
       what: string,
       from: ClusterObserver,

@@ -93,7 +93,7 @@ async function untilOneEach(
       topicPartitions: owned.map(({ topicId, partitions }) => ({ topicId, partitions: [...partitions] })),
     });
     if (answer.errorCode !== 0) {
-      // The member was fenced or the coordinator is still loading, so join again.
+      // Rejoin after any error, for example when the member was fenced or the coordinator is still loading.
       [memberEpoch, owned] = [0, []];
       settled.delete(memberId);
       return null;

@@ -1,5 +1,6 @@
-// Measures broker CPU under a moderate, steady load: one record per request, and a consumer that tails the log. A
-// development cluster is rarely saturated, so this CPU cost determines how much is left for the machine's other work.
+// Measures broker CPU under two moderate, steady loads: single-record produce requests, and full batches with a
+// consumer that tails the log. A development cluster is rarely saturated, so its CPU cost matters more than its peak
+// throughput.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
@@ -29,7 +30,7 @@ const partitionCount = 12;
 const warmUpSeconds = 20;
 const seconds = 15;
 const singlesPerSecond = 5000;
-/** The number of records that fit in the Java client's default `batch.size`. */
+/** The number of 1 KB records that fit in the Java client's default `batch.size`. */
 const recordsPerBatch = 15;
 const tailBytesPerSecond = 20e6;
 
@@ -39,7 +40,8 @@ export const steadyLoadBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [single, tail],
   run: async (input) => {
-    // Report total CPU time rather than a rate, because a cluster that falls behind takes longer for the same records.
+    // Report the total CPU time for a fixed number of records. CPU per second would favor a cluster that falls behind
+    // and takes longer.
     input.note(single, await measure(input, 'singles', 1, singlesPerSecond, false));
     const perSecond = tailBytesPerSecond / (recordsPerBatch * recordBytes);
     const all = await measure(input, 'tail', recordsPerBatch, perSecond, true);

@@ -21,7 +21,7 @@ type Start = { readonly readyMs: number; readonly cpuMs: number; readonly megaby
 
 /** Runs the command, which must print a line as soon as its broker accepts clients. */
 async function measureStart([program, ...args]: Product['command']): Promise<Start> {
-  // With NODE_EXTRA_CA_CERTS set, Node parses certificates before any of Highwater's code runs.
+  // Unset NODE_EXTRA_CA_CERTS, because Node would parse those certificates at startup and inflate the measured time.
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
   const startedMs = performance.now();
   const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'ignore'] });

@@ -28,7 +28,8 @@ type Stop = { readonly seconds: number; readonly syncs: number; readonly isClean
 
 /** Starts the cluster, runs `work` on it, and measures the stop. */
 async function measureStop(work: (kafka: Kafka) => Promise<void>): Promise<Stop> {
-  // Without a PATH, the brokers cannot use Linux's `sync -f` to sync many files at once. A Mac has no such command.
+  // Set an invalid PATH so that the brokers cannot run Linux's `sync -f`, which syncs many files at once. This mimics a
+  // Mac, which has no such command.
   const env = {
     HOME: directory,
     PATH: '/nonexistent',
