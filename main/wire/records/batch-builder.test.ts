@@ -81,7 +81,7 @@ test('sizeOfRecordMax is an upper bound on the size of a record', () => {
   expect(builder.sizeInBytes - before).toBeLessThanOrEqual(BatchBuilder.sizeOfRecordMax(record));
 });
 
-test('builds a batch whose offset range extends beyond its records', () => {
+test('builds a batch whose last offset is greater than the offset of its last record', () => {
   const builder = new BatchBuilder({ baseOffset: 10 });
   builder.append({ key: null, value: null, timestamp: 0, offset: 12 });
   const batch = new RecordBatch(builder.build(20));

@@ -114,8 +114,8 @@ export class BatchBuilder {
   }
 
   /**
-   * Finishes the batch. Pass `lastOffset` if it extends beyond its last record, as after compaction. The builder must
-   * not be used afterwards.
+   * Finishes the batch and returns its bytes. The builder must not be used afterwards. Pass `lastOffset` to keep the
+   * batch's original last offset when compaction has removed its last records.
    */
   build(lastOffset = this.lastOffsetWritten): Buffer {
     const { options } = this;
@@ -151,8 +151,8 @@ export function buildBatch(options: BatchOptions, records: Iterable<NewRecord>):
 }
 
 /**
- * Builds a batch without records. Compaction leaves these to preserve a producer's last sequence or an epoch's last
- * offset.
+ * Builds a batch without records. Compaction keeps such empty batches, for example to preserve a producer's last
+ * sequence number.
  */
 export function buildEmptyBatch(options: BatchOptions, lastOffset: number): Buffer {
   const batch = Buffer.allocUnsafe(recordBatchOverheadBytes);

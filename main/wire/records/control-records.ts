@@ -92,8 +92,8 @@ export function readControlRecord(record: Pick<StoredRecord, 'key' | 'value'>): 
 }
 
 /**
- * Returns the marker in a transactional control batch, or null for an empty batch or any other kind of batch. Throws
- * RecordsError if the record is not COMMIT or ABORT, even if it is a type from a newer Kafka version.
+ * Returns the COMMIT or ABORT marker of a transactional control batch. Returns null if the batch is empty or is not a
+ * transactional control batch. Throws RecordsError if the record is malformed or has any other control type.
  */
 export function readEndTransactionMarker(
   batch: RecordBatch,

@@ -1,13 +1,12 @@
-// CRC-32C (Castagnoli), the checksum of record batches. A native call has about 0.45 µs of overhead, so short ranges
-// are computed in JavaScript, eight bytes at a time. Ranges of at least `nativeFromBytes` use native code, once enough
-// data has been processed to justify loading it.
+// CRC-32C (Castagnoli), the checksum of record batches. Short ranges are computed in JavaScript, because a native call
+// has about 0.45 µs of overhead. Ranges of at least `nativeFromBytes` use a native library, which is loaded lazily.
 
 import { createNativeLibraryLoader } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
- * Load the native library only after checksumming this many bytes. That much takes 1 to 2 ms in JavaScript, whereas
- * loading takes 10 ms.
+ * The native library is loaded only after this many bytes of long ranges have been checksummed in JavaScript. Loading
+ * takes 10 ms, whereas checksumming this many bytes takes only 1 to 2 ms.
  */
 const loadAfterBytes = 512 * 1024;
 
@@ -51,7 +50,7 @@ export function crc32cPortable(bytes: Uint8Array, start = 0, end = bytes.length,
   const table = tables;
   let crc = ~previous;
   let at = start;
-  // Each index is a byte plus a multiple of 256, so it always lies within the table's 8 × 256 entries.
+  // Process eight bytes per iteration, using a separate 256-entry lookup table for each of them ("slicing-by-8").
   for (const last = end - 8; at <= last; at += 8) {
     crc ^=
       byteAt(bytes, at) | (byteAt(bytes, at + 1) << 8) | (byteAt(bytes, at + 2) << 16) | (byteAt(bytes, at + 3) << 24);

@@ -17,8 +17,8 @@ const timestampAt = 18;
 const leastMessageBytes = 14;
 
 /**
- * A message in format 0 or 1. As in Kafka, its key and value are located lazily, so iteration can skip a malformed
- * message. Only the getters fail, with RecordsError.
+ * A message in format 0 or 1. As in Kafka, the key and value are parsed lazily. If they are malformed, iteration still
+ * succeeds, and only the `key` and `value` getters throw RecordsError.
  */
 export class LegacyMessage {
   readonly offset: number;

@@ -8,7 +8,7 @@ const load = createRequire(import.meta.url);
 
 export type MissingNativeLibrary = { readonly library: string; readonly problem: string };
 
-/** The libraries that this process failed to load, and the listener to notify. */
+/** The native libraries that failed to load in this process, and the listener that `onLibraryMissing` registered. */
 const missing: { readonly known: MissingNativeLibrary[]; notify: ((library: MissingNativeLibrary) => void) | null } = {
   known: [],
   notify: null,

@@ -1,5 +1,6 @@
-// The leader's part of validation. It checks each record and sets the batch's offsets, leader epoch and timestamps. The
-// batch is patched in place if possible, and is rebuilt to change its compression or convert a legacy format.
+// Validates each record of a batch on the leader, and sets the batch's offsets, leader epoch and timestamps. The batch
+// is patched in place if possible. It is rebuilt if, for example, its compression must change or it has a legacy
+// format.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import type { LeaderAppendSettings } from './append-settings.ts';
@@ -39,9 +40,9 @@ export function assignOffsets(
   checkClientBatch(first, settings);
   const cursor = new RecordCursor(first, limitsOf(settings));
   const scan = checkRecords(cursor, first, settings);
-  // Decide whether the batch can be patched in place instead of rebuilt. As in Kafka, an uncompressed control batch
-  // stays uncompressed even if the topic compresses. Non-consecutive offset deltas are tolerated in an uncompressed
-  // batch, but force a compressed batch to be rebuilt.
+  // Patch the batch in place unless it must be rebuilt. As in Kafka:
+  // - A batch is rebuilt if its compression must change, except that an uncompressed control batch stays uncompressed.
+  // - A compressed batch is also rebuilt if its offset deltas are not consecutive.
   const isInPlace =
     (source === 'none' && (target === 'none' || first.isControl)) || (source === target && scan.hasExactOffsetDeltas);
   return isInPlace ? patch(records, first, scan, settings) : rebuild(first, cursor.rewind(), target, scan, settings);
@@ -73,7 +74,8 @@ function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): v
       `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${where}`,
     );
   }
-  // Reject producer ids beyond 2^53. No broker assigns them, and rounding could merge two producers.
+  // Reject producer ids beyond 2^53, which no broker assigns. A JavaScript number would round them, so two producers
+  // could appear to have the same id.
   if (!Number.isSafeInteger(batch.producerId)) {
     throw invalidRecord(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
   }

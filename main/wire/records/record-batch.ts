@@ -81,7 +81,10 @@ export class RecordBatch {
     return this.magic < 2;
   }
 
-  /** The offset of the first record. For a compressed legacy batch, this decompresses the batch. */
+  /**
+   * The first offset of the batch's range. After compaction, the first record may have a higher offset. For a
+   * compressed legacy batch, this getter decompresses the batch.
+   */
   get baseOffset(): number {
     if (this.isLegacy && this.compressionId !== 0) return readLegacyBaseOffset(this.buffer, this.position);
     return int64At(this.buffer, this.position);
@@ -92,7 +95,7 @@ export class RecordBatch {
   }
 
   get lastOffset(): number {
-    // This also works for legacy formats, which store the last offset in the base offset field and have a delta of 0.
+    // Legacy formats need no special case: their base offset field holds the last offset, and `lastOffsetDelta` is 0.
     return int64At(this.buffer, this.position) + this.lastOffsetDelta;
   }
 
@@ -150,7 +153,10 @@ export class RecordBatch {
     return !this.isLegacy && (this.attributes & attributeBits.deleteHorizon) !== 0;
   }
 
-  /** When the cleaner may drop this batch's tombstones and markers; null when not set. */
+  /**
+   * The time from which the log cleaner may remove this batch's tombstones and transaction markers, or null if it is
+   * not set.
+   */
   get deleteHorizonMs(): number | null {
     return this.hasDeleteHorizon ? this.baseTimestamp : null;
   }
@@ -197,7 +203,7 @@ export class RecordBatch {
     return this.isLegacy ? null : int32At(this.buffer, this.position + recordCountAt);
   }
 
-  /** Where the records (possibly compressed) of a format 2 batch begin in the buffer. */
+  /** The buffer position at which the records of a format 2 batch begin. They may be compressed. */
   get recordsPosition(): number {
     return this.position + recordBatchOverheadBytes;
   }
@@ -238,7 +244,7 @@ export class RecordBatch {
     putInt64(this.buffer, this.position, offset);
   }
 
-  /** Patches the base offset in place so that the last record has `offset`. */
+  /** Patches the base offset in place so that the batch's last offset becomes `offset`. */
   setLastOffset(offset: number): void {
     putInt64(this.buffer, this.position, offset - this.lastOffsetDelta);
   }
@@ -249,14 +255,15 @@ export class RecordBatch {
   }
 
   /**
-   * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only. The batch is
-   * left unchanged if it already has this type and this timestamp. If `maxTimestamp` is beyond the safe integers, it
-   * may have been rounded, so it is assumed to equal the stored timestamp.
+   * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only.
+   *
+   * It does nothing if both values are already stored. A `maxTimestamp` beyond 2^53 may have been rounded, so it is
+   * treated as equal to the stored value.
    */
   setMaxTimestamp(type: 'CreateTime' | 'LogAppendTime', maxTimestamp: number): void {
     const isSame = this.maxTimestamp === maxTimestamp || !Number.isSafeInteger(maxTimestamp);
     if (this.timestampType === type && isSame) return;
-    // Kafka rebuilds the attributes here, which drops any unknown bits.
+    // Keep only the known attribute bits. Kafka also drops unknown bits when it sets the max timestamp.
     const kept = this.attributes & (attributeBits.compression | 0x70);
     putInt16(
       this.buffer,
@@ -298,9 +305,11 @@ export function wholeBatchSize(buffer: Buffer, position: number, end = buffer.le
 }
 
 /**
- * Visits the complete batches of `buffer[start, end)` in order, ignoring a truncated tail, and returns the position
- * after the last one visited. The same view object is reused for every call. `visit` can return false to stop. Throws
- * RecordsError on an invalid batch length or magic.
+ * Calls `visit` for each complete batch in `buffer[start, end)`, until `visit` returns false. A truncated last batch is
+ * ignored. Returns the position after the last visited batch.
+ *
+ * Every call receives the same RecordBatch object, so `visit` must not keep it. Throws RecordsError if a batch has an
+ * invalid length or magic.
  */
 export function forEachBatch(
   buffer: Buffer,

@@ -48,7 +48,7 @@ export class RecordCursor {
   private remaining = 0;
   private baseOffset = 0;
   private baseTimestamp = 0;
-  /** The unrounded base timestamp if it is beyond the safe integers, or null if `baseTimestamp` is already exact. */
+  /** The base timestamp as a bigint. It is set only if the value is beyond 2^53, where `baseTimestamp` is rounded. */
   private exactBaseTimestamp: bigint | null = null;
   private baseSequence = -1;
   private logAppendTime: number | null = null;
@@ -60,7 +60,7 @@ export class RecordCursor {
   attributes = 0;
   /** The size of the record, including its length prefix. */
   sizeInBytes = 0;
-  /** The lengths of the current record's key and value. A length of −1 means null. */
+  /** The lengths of the current record's key and value. A negative length means null. */
   keyLength = -1;
   valueLength = -1;
   headerCount = 0;
@@ -91,7 +91,7 @@ export class RecordCursor {
     if (count < 0) throw invalidRecord(`Found invalid record count ${count} in magic v${batch.magic} batch`);
     if (batch.isCompressed) {
       const packed = batch.buffer.subarray(batch.recordsPosition, batch.endPosition);
-      // A batch without records is never read, so skip decompressing it.
+      // Skip decompression if the batch has no records, because the cursor will not read its payload.
       this.bytes = count === 0 ? packed : decompress(batch.compression, packed, options);
       this.startAt = 0;
       this.end = this.bytes.length;
@@ -127,8 +127,8 @@ export class RecordCursor {
 
   /** The timestamp without rounding. */
   get exactTimestamp(): Timestamp {
-    // Check the base timestamp and the delta as well as their sum, because the sum of two rounded numbers can look like
-    // a safe integer.
+    // `timestamp` is the sum of the base timestamp and the delta. It is inexact if either of them was rounded, even if
+    // the sum is a safe integer.
     const isRounded = this.exactBaseTimestamp !== null || !Number.isSafeInteger(this.timestampDelta);
     if (this.logAppendTime !== null || (!isRounded && Number.isSafeInteger(this.timestamp))) return this.timestamp;
     let at = this.position;
@@ -248,7 +248,10 @@ export class RecordCursor {
     }
   }
 
-  /** Reads a length prefix and checks that the bytes are available. Any negative length means null, as in Kafka. */
+  /**
+   * Reads a length prefix, and throws if fewer than that many bytes remain. Any negative length means null, as in
+   * Kafka.
+   */
   private readLength(): number {
     const length = this.readVarint();
     if (length > this.end - this.at) throw brokenStructure();
@@ -297,8 +300,8 @@ export class RecordCursor {
       low |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (low >>> 1) ^ -(low & 1);
     }
-    // The value is longer than 28 bits. `low` holds the first 28 bits; collect the remaining 36 bits in `high`, because
-    // JavaScript's bit operations cover only 32.
+    // The varlong has more than 28 bits, which are now in `low`. Collect the remaining bits in `high` by
+    // multiplication, because JavaScript's bit operators handle only 32 bits.
     let high = 0;
     let scale = 1;
     for (let index = 4; index < 10; index++) {

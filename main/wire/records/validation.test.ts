@@ -112,7 +112,7 @@ test('reports every record without a key for a compacted topic', () => {
   expect(result.ok ? [] : result.recordErrors.map((error) => error.batchIndex)).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('coordinators and the raft leader may write control records, clients may not', () => {
+test('accepts control records from coordinators and the raft leader, but not from clients', () => {
   const options = { isControl: true, partitionLeaderEpoch: 4 };
   expect(refusal(validateForLeader(batchOf(1, options), settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
   expect(validateForLeader(batchOf(1, options), { ...settings, origin: 'coordinator' }).ok).toBe(true);
@@ -185,7 +185,7 @@ test('rejects zstd before Produce version 7', () => {
   expect(checkProduceRecords(bytes, 7)).toBeNull();
 });
 
-test('findCodecToLoad returns zstd only if the batch or the topic uses it', () => {
+test('findCodecToLoad returns zstd if the batch or the topic uses zstd, and null otherwise', () => {
   expect(findCodecToLoad(batchOf(1))).toBeNull();
   expect(findCodecToLoad(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
   expect(findCodecToLoad(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');

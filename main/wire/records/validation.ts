@@ -29,8 +29,8 @@ export type ValidatedAppend = {
   /** The bytes to append: the input patched in place, or a rebuilt batch. Empty if the input had no complete batch. */
   readonly records: Buffer;
   /**
-   * The offset of the first record. It is −1 when a follower receives message format 0 or 1, where the first offset may
-   * be known only after decompression.
+   * The offset of the first record, or −1 when there is nothing to append. It is also −1 when a follower appends
+   * message format 0 or 1, because finding the offset could require decompression.
    */
   readonly firstOffset: number;
   /** The offset of the last record, or −1 when there is nothing to append. */
@@ -68,8 +68,8 @@ const nothingToAppend: ValidatedAppend = {
 };
 
 /**
- * The request-level checks of Produce, made before any log is accessed: exactly one batch, in format 2. Returns the
- * failure instead of throwing, or null if the checks pass.
+ * Runs the checks that Kafka applies to a Produce request before it accesses the log. From version 3, each partition
+ * must have exactly one batch, in format 2. zstd requires version 7. Returns the failure, or null if the checks pass.
  */
 export function checkProduceRecords(records: Buffer | null, apiVersion: number): AppendFailure | null {
   return asFailure(() => {

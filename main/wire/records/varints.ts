@@ -15,7 +15,8 @@ function sizeOfUnsignedVarint(value: number): number {
 
 export function sizeOfVarlong(value: number | bigint): number {
   if (typeof value === 'bigint') return varlongOf(value).length;
-  // Work with half of the zigzag value, because the full value may exceed the safe integer range.
+  // Zigzag encoding doubles the value, which could exceed the safe integer range. Count the bytes from `half`, the
+  // zigzag value without its sign bit.
   const half = value < 0 ? -value - 1 : value;
   let size = 1;
   for (let limit = 64; half >= limit && size < 10; limit *= 128) size++;
@@ -50,8 +51,8 @@ export function writeVarlong(buffer: Uint8Array, position: number, value: number
   }
   const negative = value < 0;
   const half = negative ? -value - 1 : value;
-  // The zigzag value is half × 2 + sign. The first byte holds the sign and the low six bits of `half`, and each later
-  // byte holds seven more bits.
+  // The zigzag value is `half` × 2, plus 1 if the value is negative. The first byte therefore holds the sign bit and
+  // the low six bits of `half`. Each later byte holds the next seven bits.
   let at = position;
   let rest = Math.floor(half / 64);
   let bits = ((half % 64) << 1) | (negative ? 1 : 0);

@@ -49,8 +49,8 @@ test.each(packing)('%s fails with MESSAGE_TOO_LARGE when the output exceeds its 
 test.each(packing)('a truncated %s stream fails with INVALID_RECORD', (type) => {
   const packed = compress(type, noise(700));
   for (let length = 1; length < packed.length; length++) {
-    // Skip the cut right after snappy's 16-byte header. It is the only block boundary in this stream, and a stream
-    // truncated at a block boundary looks complete.
+    // Skip the length at which a snappy stream holds only its 16-byte header. That is a valid empty stream, so the
+    // truncation cannot be detected.
     if (type === 'snappy' && length === 16) continue;
     expect(codeOf(() => decompress(type, packed.subarray(0, length)))).toBe(ErrorCode.INVALID_RECORD);
   }
@@ -138,7 +138,8 @@ test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);
     expect(native.uncompressSync(portable.compressSync(plain)).equals(plain)).toBe(true);
   }
-  // The size prefix may be larger than the real output, because an LZ4 frame declares only the maximum block size.
+  // The decoder must accept a length prefix that is larger than the real output, because an LZ4 frame gives only an
+  // upper bound for the size of its blocks.
   const packed = native.compressSync(text);
   packed.writeUInt32LE(text.length + 100_000);
   expect(portable.uncompressSync(packed).equals(text)).toBe(true);

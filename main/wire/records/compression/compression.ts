@@ -33,8 +33,9 @@ export async function prepareCompression(type: CompressionType = 'zstd'): Promis
 
 /**
  * Decompresses a batch's records. Throws RecordsError with INVALID_RECORD for a corrupt stream, or MESSAGE_TOO_LARGE if
- * the output exceeds the limit. Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output
- * limit.
+ * the output exceeds the limit. Throws CodecNotLoaded if zstd is needed but not loaded yet.
+ *
+ * Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output limit.
  */
 export function decompress(type: CompressionType, source: Buffer, options: DecompressOptions = {}): Buffer {
   const outputBytesMax = options.outputBytesMax ?? decompressedBytesMax;

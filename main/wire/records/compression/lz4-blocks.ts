@@ -1,5 +1,5 @@
-// The LZ4 block codec. Each block is prefixed with its uncompressed length in four bytes. It uses native code if
-// available, and otherwise the same encoder compiled to WebAssembly, which loads synchronously.
+// Compresses and decompresses single LZ4 blocks. Each compressed block starts with its uncompressed length in four
+// bytes. The native library is used if it is available. The fallback is a WebAssembly build, which loads synchronously.
 
 import { createRequire } from 'node:module';
 import type * as Wasm from 'lz4-wasm-nodejs';
@@ -33,8 +33,8 @@ export function createPortableLz4BlockCodec(): Lz4Blocks {
 }
 
 /**
- * Computes the exact uncompressed length, which the WebAssembly decoder requires, by summing the block's literals and
- * matches.
+ * Returns the exact uncompressed length of a block, which the WebAssembly decoder requires. It adds up the lengths of
+ * the block's literals and matches.
  */
 function plainLength(packed: Buffer): number {
   const lengthMax = packed.readUInt32LE(0);

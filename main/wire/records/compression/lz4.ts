@@ -71,8 +71,8 @@ function readHeader(source: Buffer, ignoreChecksum: boolean): FrameHeader {
 }
 
 /**
- * Decompresses one LZ4 block. The library expects the block to be prefixed with its uncompressed size, and accepts an
- * upper bound for that size.
+ * Decompresses one LZ4 block. The library needs the uncompressed size as a prefix. The frame does not store that size,
+ * so pass an upper bound, which the library also accepts.
  */
 function decompressBlock(block: Buffer, blockBytesMax: number): Buffer {
   // LZ4 expands at most 255-fold. This bound avoids a large allocation for a small block.

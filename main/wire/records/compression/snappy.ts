@@ -37,8 +37,8 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
   const { declared, start } = readSnappyBlockHeader(block);
   if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
-  // Snappy expands three input bytes to at most 64 output bytes, so a declared size above 64 times the input is
-  // impossible. Reject the block before allocating its output.
+  // Snappy cannot expand its input more than 64-fold, so a block that declares more is corrupt. Reject it before
+  // allocating the output.
   if (declared > block.length * 64) throw new Error('FAILED_TO_UNCOMPRESS: declares more than it can hold');
   return decodeSnappyBlock(block, start, Buffer.allocUnsafe(declared));
 }

@@ -16,7 +16,7 @@ const defaultLevel = 3;
 
 type Loading = { codec: ZstdCodec | null; promise: Promise<void> | null };
 
-/** The zstd implementation in use, and its pending load if any, shared by the whole process. */
+/** Process-wide state: the zstd codec (null until it is loaded) and the promise of the WebAssembly load. */
 const loaded: Loading = { codec: nativeCodec(), promise: null };
 
 export function isZstdReady(): boolean {
@@ -75,8 +75,8 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   try {
     return codec().decompress(frame, outputBytesMax);
   } catch (error) {
-    // The codec's error does not give the cause of the failure. If the output limit was below the frame's maximum size,
-    // assume that the output did not fit. Otherwise the frame is corrupt.
+    // The codec's error does not distinguish a corrupt frame from an output buffer that is too small. If the buffer was
+    // smaller than the frame could need (`isTight`), report that the output is too large.
     if (isTight) throw new OutputTooLarge(outputBytesMax);
     throw error;
   }
@@ -122,7 +122,8 @@ function measureFrame(source: Buffer, start: number): FrameMeasure {
   if ((descriptor & 0x04) !== 0) at += 4;
   if (at > source.length) throw new Error('truncated inside a checksum');
   if (declared !== null && declared > bound) throw new Error('declares more than its blocks can hold');
-  // Return an output size of at least one byte, because a size of 0 denotes a skippable frame rather than an empty one.
+  // Report at least one byte even for an empty frame, because the caller treats `outputBytesMax: 0` as a skippable
+  // frame.
   return { endPosition: at, outputBytesMax: Math.max(1, declared ?? bound), declaredBytes: declared };
 }
 
