@@ -24,7 +24,7 @@ test('work that fits in one time slice completes synchronously', () => {
   expect(done).toEqual(['a1', 'a2', 'a3']);
 });
 
-test('long work yields to other callbacks and shares its time slices with other long work', async () => {
+test('a long task yields to other callbacks and alternates with other long tasks', async () => {
   const { world, clock, done, work } = setUp(4);
   const first = runInTimeSlices(clock, work('a', 5));
   clock.soon(() => done.push('somebody else'));
@@ -42,7 +42,7 @@ test('a time slice ends after stepsPerTurn steps if the clock does not advance',
   expect(done).toHaveLength(5);
 });
 
-test('failing work rejects its own promise without affecting other work', async () => {
+test('a failing task rejects its own promise without affecting other tasks', async () => {
   const { world, clock, done, work } = setUp(10);
   const failing = function* (): Generator {
     yield* work('a', 2);

@@ -1,6 +1,6 @@
-// Runs long tasks in short time slices, so that the event loop can serve heartbeats, clients and the quorum in between.
-// The queued tasks on one clock share 8 ms per event-loop iteration. A new task's first slice runs immediately, in
-// addition to those 8 ms.
+// Runs long tasks in short time slices, so that the event loop can handle heartbeats, client requests and Raft traffic
+// in between. A task's first slice runs immediately. Unfinished tasks are queued per clock, and share 8 ms per
+// event-loop iteration.
 
 import type { Clock } from './runtime.ts';
 
@@ -20,9 +20,9 @@ type Work = {
 const queueByClock = new WeakMap<Clock, Work[]>();
 
 /**
- * Runs an iterator's steps in time slices. Any state that the steps read may change between slices. Returns undefined
- * if the work finished in the first slice, which avoids a promise. `stepsPerTurn` ends a slice even if the clock does
- * not advance, as in a simulation.
+ * Runs an iterator's steps in time slices. Other code runs between slices, and may change any state that the steps
+ * read. Returns undefined instead of a promise if the task finished in its first slice. `stepsPerTurn` limits the steps
+ * per slice, which is needed in a simulation, where the clock does not advance during a slice.
  */
 export function runInTimeSlices(
   clock: Clock,

@@ -1,5 +1,5 @@
-// The engine's TLS types: identities, trust settings and errors. The runtime implements TLS itself, and the simulation
-// has none because handshakes are not deterministic.
+// The engine's TLS types: identities, trust settings and errors. Only the Node runtime implements TLS. The simulation
+// does not, because handshakes are not deterministic.
 
 /** A node's private key and certificate chain, as PEM. */
 export type TlsIdentity = {
@@ -42,7 +42,10 @@ export type TlsContext = {
   readonly certificate: Uint8Array;
   /** The certificate's subject alternative names with their types, such as `DNS:localhost`. */
   readonly certificateHosts: readonly string[];
-  /** Whether a peer that uses `other` would trust this context's certificate. */
+  /**
+   * Whether a peer that uses `other` would trust this context's certificate. Always true if `other` uses the platform's
+   * trust store, which is not checked.
+   */
   isTrustedBy(other: TlsContext): boolean;
   /** The wall-clock time at which the certificate expires. */
   readonly certificateEndsMs: number;

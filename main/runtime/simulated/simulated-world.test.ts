@@ -140,7 +140,7 @@ describe('determinism', () => {
     expect(await trace(8)).not.toEqual(first);
   });
 
-  it('each incarnation of a node has its own random stream', () => {
+  it('each node, and each restart of a node, has its own random sequence', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const first = world.runtimeFor(1).random.bytes(8);
     const other = world.runtimeFor(2).random.bytes(8);
@@ -177,7 +177,7 @@ describe('network', () => {
     await expect(second).rejects.toMatchObject({ code: 'address-in-use' });
   });
 
-  it('holds bytes in only the cut direction, until the link heals', async () => {
+  it('a link that is cut in one direction holds back only that direction’s bytes until it heals', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { near, far, nearSide, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     world.cut(1, 2);

@@ -36,7 +36,7 @@ const defaultWallStartMs = Date.UTC(2026, 0, 1);
 export class SimulatedWorld {
   readonly seed: number | string;
   readonly network: SimulatedNetwork;
-  /** The random generator for fault scripts. Each node has a separate one. */
+  /** The random generator for the test script. Each node has its own generator. */
   readonly random: Random;
   readonly #options: SimulatedWorldOptions;
   readonly #queue: EventQueue;
@@ -151,7 +151,10 @@ export class SimulatedWorld {
     if (state !== undefined) state.life.wallSkewMs = skewMs;
   }
 
-  /** Makes the node's clocks run `rate` times as fast as the world's, from its next start on. */
+  /**
+   * Makes the node's clocks run `rate` times as fast as the simulation's clock. It takes effect at the node's next
+   * start.
+   */
   setClockRate(nodeId: number, rate: number): void {
     this.#clockRates.set(nodeId, rate);
   }
@@ -187,7 +190,7 @@ export class SimulatedWorld {
     this.network.setDelay(from, to, delay);
   }
 
-  /** Schedules an action of the test script. It belongs to no node, so it runs even if they all die. */
+  /** Schedules an action of the test script. The action belongs to no node, so it runs even if all nodes die. */
   at(timeMs: number, action: () => void): Timer {
     const event = this.#queue.push(Math.max(timeMs, this.nowMs), null, action);
     return { cancel: () => this.#queue.cancel(event) };

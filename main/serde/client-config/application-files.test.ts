@@ -1,4 +1,5 @@
-// Tests the configuration files of applications. All names and secrets are made up, and no address is contacted.
+// Tests reading connection settings from application configuration files. All names and secrets are made up, and no
+// address is contacted.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -35,7 +36,7 @@ const savedForms: Readonly<Record<string, (text: string) => Uint8Array>> = {
     Buffer.from(text.replaceAll(/^ */gm, (indent) => '\u00a0'.repeat(indent.length + 2))),
 };
 
-describe.each(Object.entries(savedForms))('saved as %s', (_, save) => {
+describe.each(Object.entries(savedForms))('a configuration saved as %s', (_, save) => {
   test.each([
     ['spring-plain.yml', { ...addressOnly, unused: ['spring.kafka.consumer.group-id'] }],
     ['comment.properties', { ...addressOnly, unused: ['group.id'] }],
@@ -78,7 +79,7 @@ test('requires a choice between Quarkus profiles', () => {
   expect(readClientConfig(text, 'prod')).toMatchObject({ bootstrap: 'prod.example:9093', protocol: 'SASL_SSL' });
 });
 
-test('evaluates profile expressions, and does not offer profiles that leave the Kafka settings unchanged', () => {
+test('evaluates Spring profile expressions, and offers only profiles that change the Kafka settings', () => {
   const part = (profile: string, line: string) => `#---\nspring.config.activate.on-profile=${profile}\n${line}\n`;
   const common = `spring.kafka.bootstrap-servers=a.example:1\n${part('debug', 'logging.level.root=debug')}`;
   expect(readClientConfig(common)).toMatchObject({ bootstrap: 'a.example:1', profile: null });
@@ -104,13 +105,13 @@ test.each([
     'kafka:\n  clusters:\n    - name: prod\n      bootstrapServers: a.example:1\n      properties: { sasl.password: p }\n    - name: test\n      bootstrapServers: b.example:1',
     'prod',
   ],
-])('does not mix the settings of different clusters in %s', (_, text, first) => {
+])('keeps the settings of two clusters apart when they are written as %s', (_, text, first) => {
   expect(questionOf(text)).toEqual([`${first} a.example:1`, 'test b.example:1']);
   expect(readClientConfig(text, first)?.password).toBe('p');
   expect(readClientConfig(text, 'test')?.password).toBeNull();
 });
 
-test('offers each advertised listener and each client of a Compose file, and ignores the broker’s own key store', () => {
+test('offers the clients and advertised listeners of a Compose file, and ignores the broker’s key store', () => {
   const text = `x-common: &common
   KAFKA_SASL_MECHANISM: PLAIN
 services:
@@ -131,7 +132,7 @@ services:
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
-test('reads an advertised host name, and an address that other settings follow on its line', () => {
+test('reads the address from KAFKA_ADVERTISED_HOST_NAME, and from a line with further settings', () => {
   const compose = 'services:\n  kafka:\n    environment:\n      - KAFKA_ADVERTISED_HOST_NAME=a.example';
   expect(readClientConfig(compose)?.bootstrap).toBe('a.example:9092');
   expect(readClientConfig('bootstrap.servers=a.example:1, b.example:1, acks=all')?.bootstrap).toBe(
@@ -174,7 +175,7 @@ spring.kafka:
   });
 });
 
-test('resolves nested placeholders and references, and reports those without a value', () => {
+test('resolves nested placeholders, and reports those that have no value', () => {
   const text = `app.host=a.example
 bootstrap.servers=\${BROKERS:\${app.host}:\${PORT:9093}}
 security.protocol=\${PROTOCOL}
@@ -197,7 +198,7 @@ test('follows the shell’s quoting in a .env file', () => {
   expect(values.map(passwordOf)).toEqual(['a\\n#b', '${a:b} # c', 'a"b\\c']);
 });
 
-test('reports malformed YAML and JSON without quoting them', () => {
+test('reports malformed YAML and JSON without quoting their content', () => {
   expect(() => readClientConfig('spring:\n  kafka:\n\tpassword: secret')).toThrow(
     /^line 3 is not valid YAML \([a-z ]+\)$/,
   );
@@ -213,16 +214,19 @@ test.each([
   ['JavaScript', `const kafka = new Kafka({\n  brokers: ['a.example:1'],\n  sasl: { password: process.env.PW },\n})`],
   ['a shell command', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD="$(cat /run/secret)"'],
   ['a shell variable', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=$PW'],
-])('does not use code as the password: %s', (_, text) => {
+])('reports a password that is computed by code as a placeholder (%s)', (_, text) => {
   const expected = { bootstrap: 'a.example:1', password: null, placeholders: ['sasl.password'] };
   expect(readClientConfig(text)).toMatchObject(expected);
 });
 
-test.each(['secret,', 'read(pw)', '$PW', 'a$$b', 'env.x'])('keeps the password %s of a properties file', (password) => {
-  expect(readClientConfig(`bootstrap.servers=a.example:1\nsasl.password=${password}`)?.password).toBe(password);
-});
+test.each(['secret,', 'read(pw)', '$PW', 'a$$b', 'env.x'])(
+  'reads the password %s literally in a properties file',
+  (password) => {
+    expect(readClientConfig(`bootstrap.servers=a.example:1\nsasl.password=${password}`)?.password).toBe(password);
+  },
+);
 
-test('reads lists that span lines and inline objects, and skips commented-out addresses', () => {
+test('reads multi-line lists and inline objects in JavaScript, and skips commented-out addresses', () => {
   const text = `const kafka = new Kafka({
   brokers: [
     'a.example:1', // first
@@ -249,7 +253,7 @@ test('reads $$ in a Compose file as one dollar sign', () => {
   expect(readClientConfig(text)?.password).toBe('a$b');
 });
 
-test('warns about a login that the protocol does not use', () => {
+test('warns about credentials if the protocol is not SASL', () => {
   const login = 'KAFKA_SASL_USERNAME=ann\nKAFKA_SASL_PASSWORD=p';
   expect(readClientConfig(`KAFKA_BROKERS=a.example:1\n${login}`)?.unsupported).toEqual([
     expect.stringMatching(/^a login with PLAINTEXT: /),
@@ -257,7 +261,7 @@ test('warns about a login that the protocol does not use', () => {
   expect(readClientConfig(login)?.unsupported).toEqual([]);
 });
 
-test('warns about a repeated address, but not about one that a profile overrides', () => {
+test('warns if the bootstrap address is set twice, unless a profile overrides it', () => {
   expect(readClientConfig('KAFKA_BROKERS=prod.example:1\nKAFKA_BROKERS=test.example:1')).toMatchObject({
     bootstrap: 'test.example:1',
     unsupported: [expect.stringMatching(/^several values for KAFKA_BROKERS: /)],
@@ -265,7 +269,7 @@ test('warns about a repeated address, but not about one that a profile overrides
   expect(readClientConfig(fixture('quarkus.properties'), 'prod')?.unsupported).toEqual([]);
 });
 
-test('reports an encrypted JAAS entry that spans lines', () => {
+test('reports a JAAS entry that is encrypted with Ansible Vault as unsupported', () => {
   const text = 'kafka:\n  brokers: a.example:1\n  sasl.jaas.config: !vault |\n    $ANSIBLE_VAULT;1.1;AES256\n    6231';
   expect(readClientConfig(text)?.unsupported).toEqual([expect.stringMatching(/^sasl\.jaas\.config: /)]);
 });

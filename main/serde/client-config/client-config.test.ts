@@ -224,7 +224,7 @@ test('keeps TLS on when the protocol has a trailing comment or is unknown', () =
   });
 });
 
-test('continues a line after one backslash, but not after two or in a comment', () => {
+test('joins a line that ends in one backslash with the next, unless it is a comment', () => {
   const text = [
     '# the store is in C:\\stores\\',
     'sasl.username=ann',
@@ -240,7 +240,7 @@ test('continues a line after one backslash, but not after two or in a comment', 
   expect(value('sasl.jaas.config')).toMatch(/required username="bob" password="b";$/);
 });
 
-test('splits several settings on one line without treating a password as part of a name', () => {
+test('reads several settings on one line, even if a password contains commas and quotes', () => {
   const wanted = { bootstrap: 'a:9092', protocol: 'SASL_SSL', mechanism: 'PLAIN', user: 'ann', password: 'a, "b": c' };
   const json = {
     'bootstrap.servers': wanted.bootstrap,

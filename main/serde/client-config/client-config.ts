@@ -9,7 +9,9 @@ import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
 import { selectConnectionSettings, type SelectedSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
-  /** The bootstrap servers. This field and the following ones are null when the configuration does not set them. */
+  /**
+   * The bootstrap servers. Like the other nullable fields, it is null if the configuration does not provide a value.
+   */
   readonly bootstrap: string | null;
   readonly protocol: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL' | null;
   readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER' | 'AWS_MSK_IAM' | null;
@@ -30,7 +32,7 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly placeholders: readonly string[];
   /** Names of the placeholders whose default value was used, such as `KAFKA_SERVERS` in `${KAFKA_SERVERS:a:9092}`. */
   readonly defaults: readonly string[];
-  /** Names of all other settings that had no effect, as they are written in the file. */
+  /** Names of the remaining settings that were not used, as they are written in the file. */
   readonly unused: readonly string[];
   /** The profile that was read, or null if the file has none. */
   readonly profile: string | null;
@@ -74,8 +76,8 @@ const modules: Readonly<Record<string, ClientConfig['mechanism']>> = {
 };
 
 /**
- * Returns null if the text contains no connection settings. Throws ClientConfigError if it is malformed, or if it has
- * several profiles and `profile` does not name one of them.
+ * Reads the connection settings in a configuration, or returns null if it has none. Throws ClientConfigError if the
+ * text is malformed or `profile` does not exist. It also throws if there are several profiles and `profile` is omitted.
  */
 export function readClientConfig(text: string, profile?: string): ClientConfig | null {
   const azure = readEventHubs(text);
@@ -85,8 +87,8 @@ export function readClientConfig(text: string, profile?: string): ClientConfig |
 }
 
 /**
- * Azure provides only a connection string:
- * `Endpoint=sb://NAME.servicebus.windows.net/;SharedAccessKeyName=…;SharedAccessKey=…`
+ * Reads an Azure Event Hubs connection string, or returns null for other text. The format is
+ * `Endpoint=sb://NAME.servicebus.windows.net/;SharedAccessKeyName=…;SharedAccessKey=…`.
  */
 function readEventHubs(text: string): ClientConfig | null {
   const given = text.trim();
@@ -102,7 +104,9 @@ function readEventHubs(text: string): ClientConfig | null {
   };
 }
 
-/** Compares names regardless of case and separators, because .NET writes `SaslSsl` and `ScramSha512`. */
+/**
+ * Finds the upper-case name `given` in `names`. Separators are ignored, because .NET writes `SaslSsl` for `SASL_SSL`.
+ */
 function findName<Name extends string>(names: readonly Name[], given: string | null): Name | undefined {
   const letters = (name: string): string => name.replaceAll(/[-_]/g, '');
   return names.find((name) => letters(name) === letters(given ?? ''));
@@ -176,13 +180,13 @@ class ConfigReader {
   }
 
   /**
-   * Lists the placeholder defaults that were used and the settings that were not. Call this last, after all settings
-   * have been read.
+   * Lists the placeholders whose default was used, and the settings that were never read. Call this last, after all
+   * settings have been read.
    */
   #usage(): Pick<ClientConfig, 'defaults' | 'unused'> {
     const { settings, entries } = this.#selected;
-    // Do not report these settings as unused, because Highwater handles them automatically: it detects a key store's
-    // type, and tries the OAuth client secret in both encodings.
+    // Never report these settings as unused, because Highwater does not need them. For example, it detects a key
+    // store's type, and tries the OAuth client secret with and without URL encoding.
     const isImplied = (name: string): boolean =>
       /store\.type$|^sasl\.oauthbearer\.(?:method|header\.urlencode)$/.test(name);
     const used = [...settings.values()].filter(({ name }) => this.#usedNames.has(name) || isImplied(name));
@@ -250,7 +254,8 @@ class ConfigReader {
     const safe = mechanism === null ? 'SSL' : 'SASL_SSL';
     if (given !== null) this.#unsupported.push(`security.protocol=${given}: treated as ${safe}`);
     if (given !== null || this.#placeholders.has('security.protocol')) return safe;
-    // MSK accepts IAM authentication only over TLS. For other mechanisms, assume no TLS, as Kafka does by default.
+    // Use TLS if a setting such as `ssl: true` enables it, or for IAM, which MSK accepts only over TLS. Otherwise
+    // assume no TLS, as Kafka does by default.
     if (mechanism === 'AWS_MSK_IAM' || /^(?:TRUE|YES|1)\b/.test(this.#word('ssl.enabled') ?? '')) return safe;
     return mechanism === null ? null : 'SASL_PLAINTEXT';
   }
@@ -258,18 +263,19 @@ class ConfigReader {
   #mechanism(bootstrap: string | null): ClientConfig['mechanism'] {
     const given = this.#word('sasl.mechanism');
     const known = findName(mechanisms, given);
-    // AWS's library also offers IAM as OAUTHBEARER, with a callback handler that signs the token.
+    // AWS's library can also use the OAUTHBEARER mechanism for IAM. The name of its callback handler identifies that
+    // case.
     if (known === 'OAUTHBEARER' && this.#callbackHandler().startsWith('IAM')) return 'AWS_MSK_IAM';
     if (given !== null && known === undefined) this.#unsupported.push(`sasl.mechanism=${given}: choose another login`);
     if (given !== null) return known ?? null;
     if (this.#module !== null) return modules[this.#module.name.split('.').at(-1) ?? ''] ?? null;
-    // Infer IAM from AWS keys only if there is no bootstrap address, or if it uses one of MSK's IAM ports, 9098 and
-    // 9198. Otherwise the keys are probably for another AWS service.
+    // AWS keys imply IAM authentication only if the bootstrap address is missing or uses one of MSK's IAM ports (9098
+    // and 9198). Otherwise the keys are probably for another AWS service.
     const mayBeMsk = !this.#selected.settings.has('bootstrap.servers') || /:9[01]98\b/.test(bootstrap ?? '');
     return mayBeMsk && this.#selected.settings.has('aws.access.key.id') ? 'AWS_MSK_IAM' : null;
   }
 
-  /** Returns the class name without its package, or an empty string. */
+  /** Returns the class name of the SASL callback handler without its package, or an empty string if none is set. */
   #callbackHandler(): string {
     const [login, client] = [
       this.#raw('sasl.login.callback.handler.class'),
@@ -278,7 +284,10 @@ class ConfigReader {
     return (login || client || '').split('.').at(-1) ?? '';
   }
 
-  /** Extensions appear as `extension_NAME` options in a JAAS module, and as `NAME=value,NAME=value` in librdkafka. */
+  /**
+   * Reads the SASL extensions. They appear as `extension_NAME` options in a JAAS entry, and as `NAME=value,NAME=value`
+   * in librdkafka.
+   */
   #extensions(): Readonly<Record<string, string>> {
     const listed = (this.#value('sasl.oauthbearer.extensions') ?? '').split(',').flatMap((each) => {
       const [name = '', value] = each.split('=').map((part) => part.trim());
@@ -292,8 +301,8 @@ class ConfigReader {
   }
 
   /**
-   * Warns if the configuration has credentials that its protocol does not use. Credentials without an address or a
-   * protocol get no warning, because they may be meant for an existing connection.
+   * Warns if the configuration has credentials but its protocol is not SASL. There is no warning if it sets neither an
+   * address nor a protocol, because the credentials may then be meant for an existing connection.
    */
   #noteIgnoredLogin({
     bootstrap,
@@ -309,8 +318,8 @@ class ConfigReader {
   }
 
   /**
-   * Warns about settings that appear more than once. If a file lists several environments in sequence, the first one's
-   * login could otherwise be combined with the last one's address unnoticed.
+   * Warns about settings that appear more than once with different values. A file may list several environments in
+   * sequence. Without the warning, one environment's login could silently be combined with another's address.
    */
   #noteRepeated(): void {
     for (const { name, entry } of this.#selected.settings.values()) {

@@ -1,4 +1,4 @@
-// The flat form to which every configuration format is reduced, and the error for a file that cannot be used. Pure.
+// The flat list of entries that every configuration format is parsed into, and the error for an unusable file. Pure.
 
 export type ConfigEntry = {
   /** The name as it is written, with the enclosing keys or section joined by dots. */
@@ -13,7 +13,10 @@ export type ConfigEntry = {
   readonly isRepeated?: boolean;
 };
 
-/** The entries of one YAML document, or of one part of a properties file that `#---` divides. */
+/**
+ * The entries of one document in a configuration file. YAML separates documents with `---`, and a properties file with
+ * `#---`.
+ */
 export type ConfigDocument = readonly ConfigEntry[];
 
 /**

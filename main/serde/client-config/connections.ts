@@ -1,6 +1,7 @@
-// Groups a profile's entries into connections. A file can name several clusters, under different keys, services or
-// sections, and each setting belongs to the address that is closest to it. This keeps one cluster's password from being
-// sent to another, and a web server's key store from being mistaken for Kafka's. Pure.
+// Groups a profile's entries into connections. A file can configure several clusters under different keys, services or
+// sections. Each setting is assigned to the bootstrap address whose path shares the longest prefix with its own. This
+// keeps one cluster's password from being sent to another, and a web server's key store from being mistaken for
+// Kafka's. Pure.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
@@ -9,15 +10,18 @@ import { isGenericPathWord, recognizeSetting, splitIntoWords, type RecognizedSet
 export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
 export type ConfiguredConnection = {
-  /** The words of the setting paths that distinguish this connection from the others in the same profile. */
+  /**
+   * The words of the path under which the connection is configured, such as `['kafka', 'test']` for
+   * `kafka.test.bootstrap.servers`.
+   */
   readonly scope: readonly string[];
-  /** Keyed by the name in Kafka's documentation. */
+  /** The settings, keyed by their standard names, such as `sasl.password`. */
   readonly settings: ReadonlyMap<string, ResolvedSetting>;
 };
 
 /**
- * If a file has settings per client role, the common settings take precedence, followed by those of these roles in
- * order.
+ * The client roles that can have their own settings, in order of precedence. A setting without a role takes precedence
+ * over all of them.
  */
 const roles = ['admin', 'consumer', 'producer', 'streams'];
 
@@ -43,8 +47,8 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
 }
 
 /**
- * Returns one identifying setting per connection in the file. These are the `bootstrap.servers` settings or, if there
- * are none, a single security or login setting.
+ * Returns one setting per connection, around which the other settings are grouped. Normally these are the
+ * `bootstrap.servers` settings. In a file without an address, a security or login setting is used instead.
  */
 function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const named = (name: string): readonly ResolvedSetting[] =>
@@ -61,13 +65,13 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // Never use the environment variables of another container, even if that container has a generic name such as "kafka"
-  // or "producer".
+  // Ignore a setting from the environment of a different container than the address. The check for generic words would
+  // miss a container named "kafka" or "producer".
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
-  // Assign `kafka.sasl.password` to the address in `kafka.brokers` rather than to the one in `kafka.test.brokers`. Use
-  // the more specific addresses only if there is no generic one.
+  // Prefer an address whose path adds only generic words. For example, `kafka.sasl.password` belongs to `kafka.brokers`
+  // and not to `kafka.test.brokers`.
   const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericPathWord));
   return direct.length > 0 ? direct : closest;
 }
@@ -92,8 +96,8 @@ function withoutDuplicates(connections: readonly ConfiguredConnection[]): readon
 }
 
 /**
- * Returns a connection for each listener that the brokers in the file advertise. In a Compose file, the address that
- * works from outside the containers appears nowhere else.
+ * Returns a connection for each advertised listener of the brokers in the file. In a Compose file, the address that is
+ * reachable from the host often appears only there.
  */
 function advertisedListeners(
   entries: readonly ConfigEntry[],
@@ -104,7 +108,8 @@ function advertisedListeners(
   const protocols = ending('listener.security.protocol.map').flatMap((entry) => resolve(entry).value.split(','));
   const listeners = new Map<string, Map<string, ResolvedSetting>>();
   const advertised = ending('advertised.listeners').map((entry) => ({ entry, resolved: resolve(entry) }));
-  // Images of Kafka before 3.0 advertise a host name and a port instead.
+  // Before Kafka 3.0, a broker could set `advertised.host.name` and `advertised.port` instead of
+  // `advertised.listeners`.
   for (const entry of ending('advertised.host.name')) {
     const port = entries.find(
       ({ path }) => path === entry.path.replace(/host.name$/i, (name) => (name.startsWith('H') ? 'PORT' : 'port')),

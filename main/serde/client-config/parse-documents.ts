@@ -8,7 +8,7 @@ import { parseLineBasedConfig } from './parse-lines.ts';
  * The maximum nesting depth. It stops endless recursion, because a YAML alias can refer to a mapping that contains it.
  */
 const depthMax = 32;
-/** Matches the key of a whole file that is embedded in a ConfigMap or a Secret. */
+/** Matches a key that is a file name, as used for a file embedded in a Kubernetes ConfigMap or Secret. */
 const embeddedFile = /(?<!\bsasl\.jaas)\.(?:properties|ya?ml|json|conf|config|env)$/;
 const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
@@ -24,7 +24,8 @@ export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
     /^(?:---|(?:- +)?["']?[\w.%/[\]-]+["']?[ \t]*:(?:\s|$))/.test(content) && !/^[\w.-]+ *=/m.test(content);
   if (!isYaml) return parseLineBasedConfig(text);
   const isNested = /:[ \t]*(?:#.*)?\n\s*[ \t-]\S/.test(content);
-  // Flat `name: value` lines may also be a properties file with continuation lines, or part of a dictionary.
+  // Unnested `name: value` lines are not necessarily YAML. A trailing backslash indicates a properties file, and a
+  // trailing quote and comma a dictionary in source code.
   if (!isNested && /\\$|["'],$/m.test(content)) return parseLineBasedConfig(text);
   try {
     return parseYaml(text).flatMap(flattenDocument);
@@ -53,7 +54,8 @@ function parseJson(text: string): readonly ConfigDocument[] {
     value = JSON.parse(outsideStrings(uncommented, /"(?:\\.|[^"\\])*"|,(?=\s*[}\]])/g));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    // A flat dictionary from a Python or Go program looks like JSON, but may contain expressions.
+    // Fall back to the line parser if there are no nested objects. The text may be a Python or Go dictionary, which
+    // looks like JSON but can contain expressions.
     if (!/"\s*:\s*\{/.test(text)) return parseLineBasedConfig(text);
     throw new ClientConfigError('it is not valid JSON');
   }
@@ -61,7 +63,8 @@ function parseJson(text: string): readonly ConfigDocument[] {
 }
 
 function parseYaml(text: string): readonly unknown[] {
-  // Maven's `@name@` and a template's `{{ name }}` are replaced before a YAML parser sees them, so quote them here.
+  // Quote Maven's `@name@` and a template's `{{ name }}` placeholders. They are normally replaced before the file is
+  // parsed, and are not valid as plain YAML values.
   const quoted = text.replaceAll(
     /^([ \t-]*[\w.-]+: +)(@[\w.-]+@.*|\{\{.*\}\}.*)$/gm,
     (_, key: string, value: string) => `${key}${JSON.stringify(value)}`,
@@ -89,7 +92,10 @@ const isMapping = (value: unknown): value is Mapping =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const join = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
-/** Returns the document, followed by the documents of the files that are embedded in it. */
+/**
+ * Flattens a parsed YAML or JSON value into entries. Each embedded file, as in a ConfigMap, adds further documents to
+ * the result.
+ */
 function flattenDocument(root: unknown): readonly ConfigDocument[] {
   const entries: ConfigEntry[] = [];
   const embedded: ConfigDocument[] = [];
@@ -112,8 +118,8 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
 }
 
 /**
- * Whether a value is the content of an embedded file. The key `jaas.config` looks like a file name, so a value that is
- * a JAAS entry is excluded.
+ * Whether a value under a key that looks like a file name really is the content of a file. A JAAS entry is excluded,
+ * because its key `jaas.config` also looks like a file name.
  */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
@@ -132,7 +138,9 @@ function scalarText(value: unknown): string {
   return typeof value !== 'string' || value === '~' || value === 'null' ? '' : value.replace(/\n+$/, '');
 }
 
-/** Returns a list's items with a key for each. A list of plain values becomes one comma-separated value. */
+/**
+ * Converts a list to key-value pairs. A list of plain values becomes a single comma-separated value with an empty key.
+ */
 function listItems(items: readonly unknown[]): readonly (readonly [key: string, value: unknown])[] {
   const isPlain = items.every((item) => typeof item !== 'object' && !assignment.test(scalarText(item)));
   if (isPlain) return [['', items.map(scalarText).join(',')]];
@@ -146,7 +154,10 @@ function listItems(items: readonly unknown[]): readonly (readonly [key: string, 
   });
 }
 
-/** Scopes a Kubernetes resource's settings by its name, so that those of different resources are not mixed. */
+/**
+ * Returns the name and the settings of a Kubernetes resource, or null if `root` is not one. The name becomes the path
+ * prefix of the settings, which keeps different resources apart.
+ */
 function kubernetesResource(root: unknown): { readonly name: string; readonly content: unknown } | null {
   if (!isMapping(root) || typeof root['kind'] !== 'string' || !isMapping(root['metadata'])) return null;
   const { kind, metadata, data, stringData, spec } = root;

@@ -12,7 +12,8 @@ const librdkafkaSetting =
   /^\s*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.client\.secret)|ssl\.(?:ca|certificate|key)\.(?:location|pem)|metadata\.broker\.list)\s*=/m;
 const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
 /**
- * The placeholder for a value that a program or script computes at run time. It is reported like any other placeholder.
+ * Replaces a value that a program or script computes at run time, so that the setting is reported as a placeholder for
+ * the user to fill in.
  */
 const computedValue = '<computed>';
 
@@ -48,8 +49,8 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
 }
 
 /**
- * Source code can have several settings on one line. Puts each on its own line, so that a password is never read as part
- * of the preceding setting.
+ * Puts each setting of a source code line on its own line. Otherwise a password could be read as part of the preceding
+ * setting's value.
  */
 function onePerLine(text: string): string {
   const split = (line: string): string =>
@@ -60,8 +61,8 @@ function onePerLine(text: string): string {
 }
 
 /**
- * Joins a line that ends in a backslash with the next one, and keeps a quoted variable that spans lines together. A
- * double backslash is a literal one, and comments do not continue.
+ * Splits text into logical lines. A line that ends in an unescaped backslash is joined with the next, except in a
+ * comment or a librdkafka file. A quoted environment variable may also span lines.
  */
 function logicalLines(text: string, isLibrdkafka: boolean): readonly string[] {
   const physical = /^[ \t]*(?:export +)?[A-Z][A-Z\d_]*=(?:"(?:\\[\s\S]|[^"\\])*"|'[^']*').*$|^.*$/gm;
@@ -78,7 +79,10 @@ function logicalLines(text: string, isLibrdkafka: boolean): readonly string[] {
   return unfinishedLine === null ? lines : [...lines, unfinishedLine];
 }
 
-/** Follows the shell and dotenv: single quotes are literal, double quotes have few escapes, and ` #` starts a comment. */
+/**
+ * Parses an environment variable's value as the shell and dotenv do: single quotes are literal, double quotes allow a
+ * few escapes, and ` #` starts a comment.
+ */
 function variableValue(text: string): Omit<ConfigEntry, 'path'> {
   const { single, double } =
     /^(?:'(?<single>[^']*)'|"(?<double>(?:\\[\s\S]|[^"\\])*)")[\s;,]*(?:#.*)?$/.exec(text)?.groups ?? {};
@@ -87,7 +91,7 @@ function variableValue(text: string): Omit<ConfigEntry, 'path'> {
   if (/^(?:\$\(.*\)|`.*`)$/.test(double ?? bare)) return { value: computedValue };
   if (/^\$[A-Z][A-Z\d_]*$/.test(double ?? bare)) return { value: `\${${(double ?? bare).slice(1)}}` };
   if (double !== undefined) return { value: double.replaceAll('\\\n', '').replaceAll(/\\(["\\$`])/g, '$1') };
-  // A JAAS entry that was copied from a properties file has the backslash before a quote doubled.
+  // A JAAS entry that was copied from a properties file has `\\"` for an escaped quote. Reduce that to `\"`.
   if (/LoginModule\s/.test(text)) return { value: text.trim().replaceAll('\\\\"', '\\"') };
   return { value: bare };
 }

@@ -1,5 +1,5 @@
-// Resolves the placeholders of Spring, Quarkus, Compose and the shell from the file itself or from their defaults. The
-// environment of this process is never consulted. Pure.
+// Resolves `${…}` placeholders as written for Spring, Quarkus, Compose and the shell. A value comes from another entry
+// of the file or from the placeholder's default, never from this process's environment. Pure.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { splitIntoWords } from './setting-names.ts';
@@ -25,7 +25,7 @@ export function isPlaceholder(value: string): boolean {
 }
 
 export type ResolvedValue = {
-  /** Placeholders that have neither a value nor a default remain in the text. */
+  /** The value after substitution. Placeholders that have neither a value nor a default remain in it. */
   readonly value: string;
   /** The names of the placeholders whose default was used. */
   readonly defaults: readonly string[];
@@ -52,7 +52,7 @@ export function createPlaceholderResolver(entries: readonly ConfigEntry[]): (ent
         value = entry.isLiteral === true ? entry.value : expand(entry.value, [...parents, entry]);
       } else if (fallback !== undefined && !configProviders.test(name)) {
         defaults.push(name);
-        // Micronaut puts a default that contains a colon in backticks.
+        // Strip the backticks that Micronaut requires around a default that contains a colon.
         value = expand(fallback.replace(/^`(.*)`$/, '$1'), parents);
       }
       return found.before + value + expand(found.after, parents);

@@ -6,7 +6,7 @@ import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 export const defaultProfile = 'default';
 const springMarker = /^spring\.(?:profiles|config\.activate\.on-?profile)$/i;
 
-/** Alternatives, each a list of profile names that must all be active. A leading `!` negates a name. */
+/** A parsed profile expression: an OR of ANDs. For example, `prod & eu | !test` is `[['prod', 'eu'], ['!test']]`. */
 type Condition = readonly (readonly string[])[];
 type ConditionalEntry = { readonly entry: ConfigEntry; readonly condition: Condition | null };
 
@@ -26,8 +26,8 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
 }
 
 /**
- * Returns the profile name to offer for a Spring profile expression. `prod & eu` becomes `prod,eu`. `!test` becomes
- * `test`, because the default profile already represents the case in which `test` is inactive.
+ * Returns the name under which a Spring profile expression is offered to the user. `prod & eu` is offered as `prod,eu`.
+ * `!test` is offered as `test`, because the default profile already covers the case without `test`.
  */
 function profileNameOf(terms: readonly string[]): string {
   const required = terms.filter((term) => !term.startsWith('!'));
@@ -38,7 +38,7 @@ function conditionalEntries(document: ConfigDocument): readonly ConditionalEntry
   const marker = document.find(({ path, value }) => springMarker.test(path) && value !== '');
   const documentCondition = marker === undefined ? null : parseCondition(marker.value);
   return markRepeated(document.filter((entry) => entry !== marker)).map((entry) => {
-    // Quarkus writes `%prod.name`, and `_PROD_NAME` in a .env file.
+    // Quarkus marks a profile's settings with a prefix: `%prod.name`, or `_PROD_NAME` in a .env file.
     const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
     if (profiles === undefined || path === undefined) return { entry, condition: documentCondition };
     const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);

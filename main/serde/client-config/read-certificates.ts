@@ -15,7 +15,7 @@ export type StoreFile = {
 };
 
 export type ConfiguredCertificates = {
-  /** Inline PEM text. */
+  /** The trusted authorities as inline PEM text. `certificate` and `privateKey` are inline PEM too. */
   readonly authority: string | null;
   readonly certificate: string | null;
   readonly privateKey: string | null;
@@ -33,7 +33,7 @@ export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.re
   const pem: SettingLookup = (...names) => normalizePemText(value(...names) ?? '');
   const store = (location: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
     if (location === null) return null;
-    // Spring writes locations as resource URLs.
+    // Strip the `file:` or `classpath:` prefix of a Spring resource URL.
     const path = location.replace(/^(?:file:(?:\/\/)?(?:\/(?=[A-Za-z]:))?|classpath:\/?)/, '');
     const password = value(`ssl.${kind}.password`);
     return kind === 'truststore'

@@ -16,15 +16,19 @@ export type SelectedSettings = Pick<ConfiguredConnection, 'settings'> & {
 
 type Choice = ConfiguredConnection & { readonly name: string; readonly entries: readonly ConfigEntry[] };
 
-/** Kubernetes nests a container's variables under these keys, which say nothing about the cluster. */
+/**
+ * The nesting keys of Compose and Kubernetes files. They are left out of profile names, because they do not identify a
+ * cluster.
+ */
 const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'template', 'containers']);
 
 /**
  * Returns the connection settings of the given profile, or null if the text has none. Throws ClientConfigError if the
- * text is malformed, or if it has several profiles and none was chosen.
+ * text is malformed or `profile` does not exist. It also throws if there are several profiles and `profile` is omitted.
  */
 export function selectConnectionSettings(text: string, profile?: string): SelectedSettings | null {
-  // Skip text that has no Kafka-related keyword, so that a file with only a password is not reported as malformed.
+  // Do not parse text without any Kafka-related keyword. Otherwise a file that holds only a password could be reported
+  // as malformed.
   if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
   const all = [...entriesByProfile(parseConfigDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
   const distinct = distinctChoices(all);
@@ -56,7 +60,10 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
   });
 }
 
-/** Omits profiles that do not change the connection, and those without an address if another profile has one. */
+/**
+ * Returns the choices that are worth offering. A profile is dropped if its connection equals the default profile's.
+ * Choices without an address are dropped too, unless none has one.
+ */
 function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
   const withAddress = choices.filter((each) => addressOf(each) !== null);
   const usable = withAddress.length > 0 ? withAddress : choices;

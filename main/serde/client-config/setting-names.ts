@@ -108,7 +108,7 @@ const bySpelling = (table: Readonly<Record<string, readonly string[]>>): readonl
 const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as const), ...bySpelling(aliases)]);
 const general = new Map(bySpelling(generalNames));
 
-/** Words that group a client's settings without naming another service, cluster or environment. */
+/** Path words that only group a client's settings, and do not name a particular service, cluster or environment. */
 const genericPathWords: ReadonlySet<string> = new Set(
   `kafka spring cloud stream binder quarkus mp messaging connector smallrye camel component properties props additional
    config configuration conf settings options default common client clients admin consumer producer streams env
@@ -131,16 +131,16 @@ export function splitIntoWords(path: string): readonly string[] {
 }
 
 /**
- * Identifies the connection setting whose name ends the path, preferring the longest name. Returns null if there is
- * none.
+ * Finds the known connection setting whose name is a suffix of the path, preferring the longest name. Returns null if
+ * there is none.
  */
 export function recognizeSetting(path: string, value: string): RecognizedSetting | null {
   const words = splitIntoWords(path);
   const splits = words.map((_, index) => ({ scope: words.slice(0, index), spelling: words.slice(index).join('') }));
   for (const { scope, spelling } of splits) {
     const name = specific.get(spelling);
-    // Ignore names such as `schema.registry.ssl.protocol`. They end in the name of a broker connection setting, but
-    // configure the registry client.
+    // Ignore names such as `schema.registry.ssl.cipher.suites`. They end in the name of a broker connection setting,
+    // but configure the registry client.
     if (name !== undefined) return scope.at(-1) === 'registry' && /^s(?:sl|asl)\./.test(name) ? null : { name, scope };
   }
   for (const { scope, spelling } of splits) {

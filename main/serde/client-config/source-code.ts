@@ -1,4 +1,5 @@
-// Prepares settings that were copied from a program for the line parser. The code is never evaluated. Pure.
+// Rewrites settings that were copied from source code, so that parse-lines.ts can read them. The code is never
+// evaluated. Pure.
 
 const stringLiteral = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
 const blockComment = /^[ \t]*\/\*[\s\S]*?\*\//gm;
@@ -7,7 +8,10 @@ const inlineObject = /^([ \t]*\w+: *\{)(.+)(\}[ \t,]*)$/gm;
 const objectMember = new RegExp(`(?:${stringLiteral}|\\[[^\\]]*\\]|\\([^)]*\\)|[^,])+`, 'g');
 const javaPut = /^[ \t]*(\w+)\.(?:put|setProperty)\(\s*(?:"([\w.-]+)"|(?:\w+\.)?([A-Z_]+))\s*,\s*(.*)\);.*$/gm;
 
-/** Removes block comments, and rewrites lists, inline objects and Java's `put` calls to one setting per line. */
+/**
+ * Rewrites source code to one setting per line. It removes block comments, joins multi-line lists, splits inline
+ * objects, and converts Java's `put` calls.
+ */
 export function normalizeSourceCode(text: string): string {
   return text
     .replaceAll(blockComment, '')
@@ -28,9 +32,9 @@ const concatenation = new RegExp(`^(?:${stringLiteral})\\s*(?:[+%]|\\.format\\()
 const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*(?:(?:#|\/\/).*)?$/i;
 
 /**
- * Whether `value` is a source code expression rather than literal text. Variable names, calls and concatenations count
- * only on a line that looks like a dictionary member or an argument, because unquoted text is normal in a properties
- * file.
+ * Whether `value` is a source code expression rather than literal text. An environment lookup always counts. A variable
+ * name, call or concatenation counts only if the line looks like a dictionary member or an argument, because the same
+ * text is a literal in a properties file.
  */
 export function isCodeExpression(line: string, value: string): boolean {
   const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);

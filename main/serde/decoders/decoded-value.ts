@@ -32,9 +32,9 @@ export function decodeOrFallBackToHex(
 }
 
 /**
- * A decoded value that is serialized only when `text` is read, because filter expressions need only the value. The
- * `text` getter is an own property, so that a spread copies it. All instances share one getter function, because one
- * per object doubled the time of a search.
+ * A decoded value that is serialized only when `text` is read, because filter expressions need only the value. `text`
+ * is a getter on the instance rather than the prototype, so that an object spread includes it. All instances share one
+ * getter function, because creating one per instance doubled the time of a search.
  */
 class LazyDecoded implements DecodeResult {
   declare readonly text: string;

@@ -3,7 +3,7 @@ import { decodeAs, encodeAs, prettyPrintIfJson } from './decoders.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-test('auto detects text and JSON, reads 4 or 8 binary bytes as a number, and falls back to hex', () => {
+test('the auto decoder detects text and JSON, reads 4 or 8 binary bytes as a number, and falls back to hex', () => {
   expect(decodeAs(bytes('héllo'), 'auto')).toMatchObject({ text: 'héllo', kind: 'text' });
   expect(decodeAs(bytes('{"a":1}'), 'auto').kind).toBe('json');
   expect(decodeAs(bytes('{"a":'), 'auto').kind).toBe('text');
@@ -39,7 +39,7 @@ test('decodes a preview that is truncated in the middle of a character as text',
   expect(decodeAs(bytes('{"a":"é').subarray(0, 7), 'json', true).problem).toBeNull();
 });
 
-test('reads FIX, logs with ANSI colors, and JSON after a schema id as text', () => {
+test('the auto decoder reads FIX messages, logs with ANSI colors, and JSON after a schema id', () => {
   const fix = '8=FIX.4.4\u00019=112\u000135=A\u000149=SENDER\u000156=TARGET\u000110=062\u0001';
   expect(decodeAs(bytes(fix), 'auto')).toMatchObject({ text: fix, kind: 'text' });
   const log = '\u001b[31mERROR\u001b[0m disk is full';

@@ -39,22 +39,22 @@ export const decoderLabels: Readonly<Record<DecoderName, string>> = {
 export type DecodeResult = {
   readonly text: string;
   readonly kind: DecoderName;
-  /** The format of the bytes, such as Avro, if `text` is a conversion to JSON. */
+  /** The original format, such as Avro, if `text` is JSON that was converted from that format. */
   readonly format?: string;
   /** Why the chosen decoder failed. `text` then holds the raw content, usually as hex. */
   readonly problem: string | null;
   /** Describes the assumption made, if the format was inferred from weak evidence such as the length. */
   readonly guess?: string;
   /**
-   * The value that filters compare: Maps, arrays, scalars, bigints and the classes of `schemas/typed-values.ts`. If it
-   * is absent, filters parse `text`.
+   * The decoded value for filter expressions. It consists of Maps, arrays, scalars, bigints and the classes of
+   * `schemas/typed-values.ts`. If it is absent, filters parse `text`.
    */
   readonly value?: unknown;
   /** Extra information found in the bytes, such as the schema id. */
   readonly note?: string | null;
   /**
-   * Returns the text for display, with union values labeled by type where they would otherwise be ambiguous. Filters,
-   * copying and export use `text`. Absent if the schema has no ambiguous union.
+   * Returns a variant of `text` for display, in which the values of ambiguous unions are labeled with their type.
+   * Absent if the schema has no ambiguous union. Filters, copying and export always use `text`.
    */
   readonly typed?: (() => string) | undefined;
 };

@@ -66,17 +66,20 @@ test('reports the source format, such as Avro, of bytes that are displayed as JS
   expect(withSchema('avro', '"string"', 'ff').format).toBeUndefined();
 });
 
-test('refuses endless nesting and array lengths that the bytes cannot hold', () => {
+test('rejects excessive nesting, and array lengths that exceed the input', () => {
   expect(decoded('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
   expect(decoded(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');
   expect(decoded(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
 });
 
-test.each([4, 5, 6, 7, 8, 16, 32])('rarely mistakes %i random bytes for a structured format', (length) => {
-  const random = seededRandom('formats', length);
-  const guesses = Array.from({ length: 2000 }, () => decoded(encodeHex(random.bytes(length))));
-  expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);
-});
+test.each([4, 5, 6, 7, 8, 16, 32])(
+  'rarely mistakes %i random bytes for MessagePack, CBOR or a windowed key',
+  (length) => {
+    const random = seededRandom('formats', length);
+    const guesses = Array.from({ length: 2000 }, () => decoded(encodeHex(random.bytes(length))));
+    expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);
+  },
+);
 
 const uuid = 'b7b4a7f09c964e4aa687fb5de9ef0c63';
 const note = 'AWS Glue schema version b7b4a7f0-9c96-4e4a-a687-fb5de9ef0c63';
@@ -90,7 +93,7 @@ test('decodes JSON in Glue’s framing, compressed or not', () => {
   );
 });
 
-test('decodes Avro and Protobuf in Glue’s framing with a pasted schema, and asks for it otherwise', () => {
+test('decodes Glue-framed Avro and Protobuf with a pasted schema, and names the missing schema otherwise', () => {
   const avro = '{"type":"record","name":"G","fields":[{"name":"id","type":"long"},{"name":"city","type":"string"}]}';
   expect(decoded(`0300${uuid}0e084f736c6f`).problem).toContain(`it needs ${note}`);
   expect(withSchema('avro', avro, `0300${uuid}0e084f736c6f`)).toMatchObject({ text: '{"id":7,"city":"Oslo"}', note });

@@ -1,4 +1,5 @@
-// Decoders for binary formats that need no schema, and their automatic detection. Pure.
+// Decoders for formats that need no separate schema (MessagePack, CBOR, Kafka Connect's JSON and windowed keys), and
+// automatic format detection. Pure.
 
 import { encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
@@ -34,8 +35,8 @@ export const formatDecoders = [
 ];
 
 /**
- * Decodes like the basic `auto` decoder, and also detects the binary formats of this module, which need untruncated
- * bytes.
+ * Decodes like the basic `auto` decoder, and also detects AWS Glue's framing, MessagePack, CBOR and windowed keys.
+ * Those are not detected if the bytes are truncated (`isCut`).
  */
 export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeResult {
   const plain = decodeAs(bytes, 'auto', isCut);
@@ -61,8 +62,9 @@ export function decodeGlue(bytes: Uint8Array): DecodeResult {
 }
 
 /**
- * Detects MessagePack or CBOR. Almost any byte is a valid value in both, so the bytes must form exactly one map with
- * readable keys, or one list of more than 4 bytes. A list of 8 bytes is more likely a long.
+ * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only two shapes are accepted: a map
+ * with readable keys, and a list that takes more than 4 bytes. A list of exactly 8 bytes is rejected, because it is
+ * more likely a long.
  */
 function guessStructure(bytes: Uint8Array): DecodeResult | null {
   const [first = 0] = bytes;
@@ -83,8 +85,8 @@ function guessStructure(bytes: Uint8Array): DecodeResult | null {
 }
 
 /**
- * Detects a Kafka Streams windowed key. `decodeKey` decodes the bytes before the window's timestamps, and returns null
- * if they are not a key.
+ * Decodes the bytes as a Kafka Streams windowed key, or returns null if they do not look like one. `decodeKey` decodes
+ * the original key in front of the timestamps, and returns null to reject it.
  */
 export function guessWindowedKey(
   bytes: Uint8Array,

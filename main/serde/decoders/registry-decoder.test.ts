@@ -67,7 +67,7 @@ test.each([
 test.each([
   ['its GUID', '01' + '20a526964ec5ece28763134a96fa1a48' + '0202'],
   ['its id', '0000000002' + '0202'],
-])('uses a header that identifies the schema by %s in place of the payload prefix', (_name, header) => {
+])('decodes an unframed payload whose schema header identifies the schema by %s', (_name, header) => {
   expect(read('0a0178', { headerHex: header })).toMatchObject({ text: '{"s":"x"}', problem: null });
 });
 
@@ -101,11 +101,11 @@ test.each([
   ['a key with an unknown id', '0000000019046162', { part: 'key' }, '419717474'],
   ['a value in a cluster without a registry', '0000000019046162', { missing: 'no-registry' }, '419717474'],
   ['a value that fits the schema of another topic', '0000000001020261', { topic: 'dlq' }, '{"id":1,"note":"a"}'],
-] as const)('marks the decoding of 8 ambiguous bytes as a guess for %s', (_name, hex, options, text) => {
+] as const)('reports a guess if 8 bytes could be a long or a framed payload: %s', (_name, hex, options, text) => {
   expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
 });
 
-test('decodes 8 bytes with the topic’s own schema without marking a guess, and decodes framed JSON without a schema', () => {
+test('reports no guess for 8 bytes that match the topic’s schema, and decodes framed JSON whose schema is missing', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -1,5 +1,5 @@
-// Decodes messages with the registry schema that their Confluent framing (a zero byte and the schema id) or their
-// schema header identifies. Pure: the caller looks the schemas up.
+// Decodes messages with a registry schema. A message identifies its schema either with Confluent's framing (a zero byte
+// and the schema id) or with a record header. Pure: the caller looks the schemas up.
 
 import { encodeHex } from '../../core/bytes.ts';
 import { decodeAs, type DecodeResult, confluentFramingBytes } from './decoders.ts';
@@ -17,10 +17,16 @@ export type RegisteredSchema = {
 
 export type SchemaLookup =
   | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
-  /** `unknown`: the registry has no such schema. `failed`: the lookup failed, so the schema may still exist. */
+  /**
+   * `unknown`: the registry has no such schema. `failed`: the lookup failed, so the schema may still exist.
+   * `no-registry`: the cluster has no registry.
+   */
   | { readonly status: 'unknown' | 'failed' | 'no-registry'; readonly reason: string };
 
-/** A key or value that refers to a schema. `header` is its schema header, if it has one. */
+/**
+ * A key or value that refers to a registry schema. `header` is the value of the record header that identifies the
+ * schema, or null if there is none.
+ */
 export type FramedKeyOrValue = {
   readonly topic: string;
   readonly part: RecordPart;
@@ -32,12 +38,13 @@ const longBytes = 8;
 const compiledMax = 200;
 
 /**
- * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not match the
- * bytes, the result is hex with the reason.
+ * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are returned as hex
+ * with the reason.
  *
  * An 8-byte integer of 2^24 or more can look like Confluent's framing with three bytes of payload. Such bytes are read
- * as an integer, and marked as a guess, in only two cases: the cluster has no registry, or the bytes are a key and no
- * matching key schema was found.
+ * as an integer, and marked as a guess, in two cases:
+ * - the cluster has no registry;
+ * - the bytes are a key, and the apparent schema id does not identify a matching key schema.
  */
 export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
   const { part, bytes, header } = framed;
@@ -75,8 +82,8 @@ export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): bool
 export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): DecodeResult {
   const decoded =
     schema.kind === 'JSON' ? decodeAs(bytes.subarray(confluentFramingBytes), 'json') : compile(schema).decode(bytes);
-  // Use Object.assign, because a spread would read the lazy `text` and serialize the value, which a filter does not
-  // need.
+  // Use Object.assign instead of a spread. A spread would call the lazy `text` getter, and so serialize the value even
+  // if only a filter reads it.
   return Object.assign(decoded, { note: `${schema.subject} version ${schema.version}, schema id ${schema.id}` });
 }
 

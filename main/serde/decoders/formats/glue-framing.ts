@@ -12,8 +12,8 @@ const [version, uncompressed, zlib] = [3, 0, 5];
 const headerBytes = 18;
 const payloadBytesMax = 16 * 1024 * 1024;
 /**
- * Compressed input is inflated in chunks of this size. Deflate expands data at most about 1,000 times, so the output
- * size limit is checked at least once per 4 MB of output.
+ * Compressed input is inflated in chunks of this size, and the output size is checked after each chunk. Deflate expands
+ * data at most about 1,000 times, so the output can exceed its limit by at most about 4 MB.
  */
 const chunkBytes = 4096;
 

@@ -1,4 +1,4 @@
-// Converts what the MessagePack and CBOR libraries return to the values of Highwater's decoders. Pure.
+// Converts the output of the MessagePack and CBOR libraries to the value types that Highwater's decoders use. Pure.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { hexText, SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
@@ -8,8 +8,8 @@ import { printDecodedValue } from '../../schemas/value-json.ts';
 const depthMax = 200;
 
 /**
- * Calls a library's decoder in `read` and converts its result. If the library returns maps as plain objects, `keyOf`
- * returns the map key that a property represents. Throws SchemaProblem if `read` fails.
+ * Calls `read`, which runs a library's decoder, and converts the result. For a library that returns maps as plain
+ * objects, `keyOf` converts a property name back to the original map key. Throws SchemaProblem if `read` fails.
  */
 export function decodeWithLibrary(
   format: string,
@@ -46,7 +46,10 @@ function keyText(key: unknown): string {
   return typeof key === 'string' ? key : printDecodedValue(key);
 }
 
-/** Keeps entries whose keys have the same text, such as 1 and "1", by numbering the later ones: `1`, `1 (2)`. */
+/**
+ * Builds a Map without losing entries whose keys have the same text, such as 1 and "1". Later duplicates are numbered:
+ * `1`, `1 (2)`.
+ */
 function mapWithUniqueNames(entries: readonly (readonly [string, unknown])[]): Map<string, unknown> {
   const byName = new Map(entries);
   if (byName.size === entries.length) return byName;

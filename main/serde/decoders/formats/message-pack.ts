@@ -32,15 +32,15 @@ function readExtension(data: Uint8Array, type: number): unknown {
 }
 
 /**
- * Indexed by a value's first byte minus 0xc0: the size of its length field and, in `fixedBytes`, the number of further
- * bytes that the length does not include.
+ * Two tables for the MessagePack type bytes 0xc0 to 0xdf. `lengthBytes` is the size of the type's length field.
+ * `fixedBytes` is the size of the rest of the value that this length does not cover, such as 8 for a double.
  */
 const lengthBytes = [0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
 const fixedBytes = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17, 0, 0, 0, 0, 0, 0, 0];
 
 /**
- * Checks that the lengths add up to exactly one value. The library allocates each array at its declared length, so
- * without this check a small record of nested array headers could exhaust the memory.
+ * Whether the bytes hold exactly one MessagePack value, judging by its declared lengths. Check this before decoding:
+ * the library allocates each array at its declared length, so a small record could exhaust the memory.
  */
 export function isMessagePack(bytes: Uint8Array): boolean {
   let [at, pending] = [0, 1];

@@ -15,8 +15,8 @@ const layouts = {
 
 export type WindowKind = keyof typeof layouts;
 /**
- * The window kinds, ordered by suffix length with the longest first, because the end of a session window's key also
- * looks like a time window's suffix.
+ * The window kinds in the order in which they are tried. The longest suffix comes first, because a session window's key
+ * would also pass as a time window's key.
  */
 export const windowKinds: readonly WindowKind[] = ['session-window', 'window-store', 'time-window'];
 
@@ -29,7 +29,10 @@ export const windowLabels: Readonly<Record<WindowKind, string>> = {
 export type WindowedKey = {
   readonly key: Uint8Array;
   readonly window: readonly (readonly [name: string, time: TimeValue])[];
-  /** Whether the window lies between the years 2001 and 2100. Bytes that are not window timestamps rarely do. */
+  /**
+   * Whether the window lies between the years 2001 and 2100, which is unlikely for bytes that are not really
+   * timestamps.
+   */
   readonly isPlausible: boolean;
 };
 
