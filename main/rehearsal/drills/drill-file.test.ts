@@ -45,14 +45,14 @@ test('accepts CR line endings and Markdown fences, and reports tabs and no-break
   expect(() => plan(drill.replace('teaches: ', 'teaches:\u00a0'))).toThrow(/line [34]: there is a no-break space/);
 });
 
-test('reads UTF-16, and reports the line of a string that needs quotes', () => {
+test('decodes a UTF-16 file, and gives the line number when a string lacks required quotes', () => {
   expect(plan(decodeTextFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
     'line 3: a string that contains ": " must be in quotes',
   );
 });
 
-describe('a hostile drill file', () => {
+describe('a malicious drill file', () => {
   test.each([
     ['an alias without an anchor', 'steps: *nowhere', 'nowhere'],
     [

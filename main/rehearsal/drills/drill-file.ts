@@ -34,7 +34,7 @@ const keys = v.union([
     hot: v.optional(
       v.array(v.strictObject({ key: v.string(), share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)) })),
     ),
-    /** Spreads each hot key over this many composite keys. */
+    /** Splits each hot key into this many keys by appending a numeric suffix. */
     suffixes: v.optional(positiveIntegerSchema),
   }),
 ]);
@@ -61,32 +61,39 @@ const producer = v.strictObject({
   rate: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)), 200),
   keys: v.optional(keys, 100),
   valueBytes: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_536)), 100),
-  /** If false, the producer is started by a `startProducer` step. */
+  /** If false, the producer does not start with the drill, but only when a `startProducer` step runs. */
   atStart: v.optional(v.boolean(), true),
 });
 
 const group = v.strictObject({
   topic: topicName,
   members: v.optional(positiveIntegerSchema, 1),
-  /** `consumer` is KIP-848, where the coordinator computes the assignment and its configs set the session timeout. */
+  /**
+   * `consumer` selects the KIP-848 protocol. The coordinator then computes the assignment, and the session timeout
+   * comes from the broker's configs.
+   */
   protocol: v.optional(v.picklist(['classic', 'consumer']), 'classic'),
   assignor: v.optional(v.picklist(['range', 'cooperative-sticky']), 'range'),
   sessionTimeout: v.optional(durationSchema, '6s'),
   /** The processing time per record, which limits a member's throughput. */
   workPerRecord: v.optional(durationSchema, 0),
-  /** `read_committed` does not read past an open transaction. */
   isolation: v.optional(v.picklist(['read_uncommitted', 'read_committed']), 'read_uncommitted'),
-  /** `auto.offset.reset`: where the group starts without a committed offset. */
+  /** `auto.offset.reset`: where the group starts reading if it has no committed offset. */
   offsetReset: v.optional(v.picklist(['earliest', 'latest']), 'earliest'),
   /** Processes records on another thread, while polling and auto-commit continue. */
   background: v.optional(v.boolean(), false),
-  /** `max.poll.interval.ms`: a member that takes longer to process one poll leaves its group. */
+  /**
+   * `max.poll.interval.ms`: a member leaves the group if it takes longer than this to process the records of one poll.
+   */
   maxPollInterval: v.optional(durationSchema),
-  /** The topic for unprocessable records, used after a `sendDeadLetters` step. */
+  /**
+   * The dead-letter topic. Once a `sendDeadLetters` step has run, the group writes records that it cannot process to
+   * this topic instead of crashing.
+   */
   deadLetters: v.optional(topicName),
 });
 
-/** Reads a topic and writes a copy of each record to another one. */
+/** A copier is a client that reads one topic and writes a copy of each record to another topic. */
 const copier = v.strictObject({
   from: topicName,
   to: topicName,
@@ -94,14 +101,14 @@ const copier = v.strictObject({
   batch: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(500)), 50),
   /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
   transactionTimeout: v.optional(durationSchema, '60s'),
-  /** If false, the copier is started by a `startCopier` step. */
+  /** If false, the copier does not start with the drill, but only when a `startCopier` step runs. */
   atStart: v.optional(v.boolean(), true),
 });
 
-/** A client that keeps registering new versions of a schema. */
+/** A registrar is a client that keeps registering new versions of a schema. */
 const registrar = v.strictObject({
   subject: v.pipe(v.string(), v.minLength(1), v.maxLength(200)),
-  /** Versions per second. */
+  /** The number of schema versions registered per second. */
   rate: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100)), 5),
 });
 
@@ -119,8 +126,8 @@ const wait = v.strictObject({
   ),
   failed: v.optional(more),
   /**
-   * This wait condition is met when every record that the producer sent in the last second was acknowledged within the
-   * duration `within`.
+   * Met when none of the producer's recent records has failed or has waited longer than `within` for its
+   * acknowledgement.
    */
   answered: v.optional(v.strictObject({ by: nameSchema, within: durationSchema })),
   writesResume: v.optional(nameSchema),
@@ -146,7 +153,7 @@ const wait = v.strictObject({
   within: v.optional(durationSchema),
 });
 
-/** The actions of a step. Each step has exactly one, and may also have `as` and `note`. */
+/** The actions that a drill step can perform. A step has exactly one action, plus the optional keys `as` and `note`. */
 const actions = {
   /** Waits until a condition is met or a duration has passed. */
   wait: valueOrSettingsSchema(durationSchema, wait),
@@ -159,11 +166,11 @@ const actions = {
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
   /**
-   * Injects a `hold` fault, which makes a broker hold back a protocol message. In older files, `hold: 10s` means `wait:
-   * 10s`.
+   * Makes a broker hold back a protocol message. For compatibility with older files, a plain duration such as `hold:
+   * 10s` means `wait: 10s`.
    */
   hold: valueOrSettingsSchema(durationSchema, faultSteps.hold),
-  /** Drops the messages that `hold` has caught. */
+  /** Drops the messages that are being held back by a `hold` step. */
   dropMessages: v.literal(true),
   powerLoss: brokerRoleSchema,
   heal: v.optional(v.nullable(brokerRoleSchema)),
@@ -185,7 +192,10 @@ const actions = {
   crashCopier: nameSchema,
   freezeCopier: nameSchema,
   thawCopier: nameSchema,
-  /** Injects a fault at one of a program's requests, and waits until the program processes records again. */
+  /**
+   * Injects a fault when a user's program sends a given Kafka request, then waits until the program processes records
+   * again.
+   */
   disturb: disturbSchema,
   killProgram: nameSchema,
   /** Waits until the program processes new records from every partition. */
@@ -204,13 +214,16 @@ const optionalActions = Object.fromEntries(
 
 const step = v.strictObject({ ...optionalActions, as: v.optional(nameSchema), note: v.optional(v.string()) });
 
-/** Makes the drill an incident: its steps are hidden, and the person on call has to find the cause. */
+/**
+ * Turns the drill into an on-call exercise (an "incident"). Its steps are hidden, and the user has to find what they
+ * broke.
+ */
 const incident = v.strictObject({
   cause: v.strictObject({
     kind: v.picklist(causeKinds),
     /**
-     * The location of the cause: a broker role, a topic or a client, depending on the kind of cause. If it is a list,
-     * each entry is a correct answer.
+     * The broker, topic or client that is at fault. If a list is given, any of its entries counts as a correct
+     * diagnosis.
      */
     at: v.union([v.string(), v.array(v.string())]),
   }),
@@ -231,7 +244,7 @@ const incident = v.strictObject({
     ),
     v.minLength(1),
   ),
-  /** The steps that fix the incident. `drill run` performs them. */
+  /** The steps that fix the incident. They run automatically when no user is on call, as with `highwater drill run`. */
   cure: v.pipe(v.array(step), v.minLength(1)),
 });
 
@@ -243,8 +256,8 @@ const bound = v.union([
 const question = v.strictObject({
   ask: v.string(),
   /**
-   * The possible answers, in ascending order of `upTo`. An answer is correct for measured values up to its `upTo`, and
-   * the last one for all higher values.
+   * The multiple-choice answers, sorted by `upTo`. The correct answer is the first one whose `upTo` is at least the
+   * measured value, or else the last one.
    */
   answers: v.pipe(
     v.array(v.strictObject({ say: v.string(), upTo: v.optional(v.number()) })),
@@ -259,10 +272,13 @@ export const drillSchema = v.pipe(
     name: nameSchema,
     title: v.string(),
     teaches: v.string(),
-    /** Describes the drill without answering its questions. */
+    /** An introduction to the drill that does not give away the answers to its `predict` questions. */
     situation: v.optional(v.string()),
     story: v.string(),
-    /** The chart that the verdict leads with. By default, it is chosen from the expectations and the outcome. */
+    /**
+     * The chart shown at the top of the drill's results. By default, it is chosen from the expectations and the
+     * outcome.
+     */
     chart: v.optional(v.picklist(drillChartKinds)),
     level: v.optional(v.picklist(['first', 'basic', 'advanced']), 'basic'),
     tags: v.optional(v.array(v.string()), []),
@@ -273,7 +289,10 @@ export const drillSchema = v.pipe(
         configs: v.optional(configsSchema, {}),
         /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
         schemaRegistry: v.optional(v.boolean(), false),
-        /** The first broker's port, for a program whose address is fixed. By default, a free port is used. */
+        /**
+         * The port of the first broker. Set it if a program has a hard-coded bootstrap address. By default, a free port
+         * is used.
+         */
         port: v.optional(portSchema),
       }),
       {},

@@ -26,9 +26,8 @@ import { renderJunitReport } from './report/junit-report.ts';
 export type DrillHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
-  /** The directory of saved runs. */
   readonly runsDirectory: string;
-  /** The directory of saved probe trials, which can also be opened as runs. */
+  /** The directory in which probes save their trials. A trial has the same file format as a drill run. */
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
@@ -40,8 +39,8 @@ type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${
 
 const seedsMax = 1_000_000;
 /**
- * A new incident should differ from this many of the most recent ones. If the random choice is one of them, it is
- * repeated, up to `choicesMax` times in total.
+ * A randomly chosen incident should not repeat one of this many most recent incidents. If it does, another is drawn, up
+ * to `choicesMax` draws in total.
  */
 const knownIncidents = 4;
 const choicesMax = 20;
@@ -102,7 +101,8 @@ export class DrillHost {
   }
 
   /**
-   * Restores the client quotas that a run changed if the app ended during that run. Call it once the cluster is ready.
+   * If the app exited in the middle of a run, restores the client quotas that the run had changed. Call it once the
+   * cluster is ready.
    */
   async restoreLeftoverQuotas(): Promise<void> {
     if (this.#quotas.isEmpty || this.#current !== null) return;
@@ -123,7 +123,7 @@ export class DrillHost {
     await this.#current?.done;
   }
 
-  /** Runs a library drill or a drill file to completion. An incident is fixed automatically. */
+  /** Runs a built-in drill or a drill file to completion. If the drill is an incident, its own `cure` steps fix it. */
   async run(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     const { runId } = await this.#start(this.#library.find(nameOrFile).source, seed, { isOnCall: false });
     await this.#current?.done;
@@ -174,7 +174,7 @@ export class DrillHost {
     return this.#starting;
   }
 
-  /** `own` is the run's temporary cluster, or null to use the current cluster. */
+  /** Starts the run on the temporary cluster `own`, or on the current cluster if `own` is null. */
   #begin(
     plan: DrillPlan,
     seed: number | null,
@@ -199,7 +199,8 @@ export class DrillHost {
           own === null || isSecret ? {} : { ownCluster: filterViewByTopics(own.world.view(), update.topics) };
         const progress = { ...update, ...shown, isOnOwnCluster };
         this.#progress = mergeDrillProgress(this.#progress, progress);
-        // The final progress update is pushed by `#onEnd`, once the saved run can be read.
+        // Do not push the final update here. `#onEnd` pushes it after saving the run, so that the UI can load the run
+        // at once.
         if (!progress.isOver) this.#options.push(progress);
       },
     });
@@ -257,13 +258,13 @@ type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 const incidentRun = 'incident-';
 
 /**
- * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster meets the drill's
- * requirements but too few of its brokers are running.
+ * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster would be suitable, but too
+ * many of its brokers are down.
  */
 function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
-  // A drill with user programs needs a temporary cluster. The programs refer to their topics by name, so the topics
-  // cannot have the prefix that drills use on a shared cluster.
+  // Each condition below rules out the current cluster. User programs do so because they need their exact topic names,
+  // and drills add a prefix to topic names on a shared cluster.
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||

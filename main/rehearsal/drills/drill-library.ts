@@ -16,10 +16,10 @@ const fileBytesMax = 262_144;
 export class DrillLibrary {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** Cached, because parsing two dozen files takes 100 ms and the catalog never changes. */
+  /** The parsed catalog. It is cached because it never changes, and parsing takes about 4 ms per file. */
   #plans: readonly DrillPlan[] | null = null;
 
-  /** `directory` holds the files of the catalog. */
+  /** `directory` contains the YAML files of the built-in drills. */
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#directory = directory;

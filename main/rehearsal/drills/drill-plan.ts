@@ -21,8 +21,8 @@ export type WaitCondition =
   | { readonly kind: 'refused'; readonly by: string; readonly error: string | null; readonly more: number }
   | { readonly kind: 'answered'; readonly by: string; readonly withinMs: number }
   /**
-   * `well` is met if every condition in `all` holds, which means that an incident's clients are healthy. `unwell` is
-   * met if at least one condition does not hold.
+   * `well` is met when all the listed conditions hold, which means that the clients are healthy. `unwell` is its
+   * negation.
    */
   | { readonly kind: 'well' | 'unwell'; readonly all: readonly WaitCondition[] }
   | { readonly kind: 'writesResume'; readonly by: string }
@@ -54,15 +54,18 @@ export type DrillAction =
       readonly kind: 'fault';
       readonly fault: FaultKind;
       readonly of: BrokerRole;
-      /** The peers whose connections the fault affects. If empty, the fault's default peer is used. */
+      /**
+       * The other ends of the connections that the fault affects. If the list is empty, the default for the fault kind
+       * applies.
+       */
       readonly from: readonly LinkPeer[];
       readonly direction: FaultDirection;
-      /** The fault's parameters, in the fault's own names and units. */
+      /** The fault's parameters, converted from the drill file's names and units to those in core/fault-kinds.ts. */
       readonly amounts: Readonly<Record<string, unknown>>;
     }
   /**
-   * Runs a measurement that the caller supplies, and stores the description that it returns as the step's result. This
-   * action is not available in drill files.
+   * Calls `run` and stores the returned text as the step's result. Only plans built in code can use this action, not
+   * drill files.
    */
   | { readonly kind: 'measure'; readonly text: string; run(): Promise<string> }
   | { readonly kind: 'dropMessages' }
@@ -84,7 +87,7 @@ export type DrillAction =
       readonly moment: ProbeMoment;
       readonly isAtStart: boolean;
       readonly tries: number;
-      /** The remaining attempts are skipped as soon as this measure is not zero. */
+      /** Stops repeating the fault once this counter is above zero. If null, all `tries` are made. */
       readonly until: 'recordsLost' | 'recordsTwice' | 'standstills' | null;
     }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
@@ -107,10 +110,10 @@ export type TopicPlan = {
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */
   readonly rotateLeaders?: boolean;
-  /** A broker that gets no replica. */
+  /** A broker that must not get a replica of the topic. */
   readonly without: BrokerRole | null;
   readonly configs: Readonly<Record<string, string>>;
-  /** True if the caller has created the topic, so that the run uses it as it is. */
+  /** True if the topic already exists, in which case the run does not create it. */
   readonly exists?: boolean;
 };
 

@@ -38,20 +38,20 @@ export type DrillRunOptions = {
   readonly world: DrillEnvironment;
   readonly runId: string;
   readonly seed: number;
-  /** The user's predicted answer to each question, or null if there is none. */
+  /** The answer that the user predicted for each of the drill's questions, or null for an unanswered question. */
   readonly predictions?: readonly (string | null)[];
-  /** If true, an incident's cause is hidden and the user must fix it. Otherwise the file's `cure` steps fix it. */
+  /** Whether a user handles the incident, with its cause hidden. If false, the drill file's `cure` steps fix it. */
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
   /**
-   * Present if the run uses the user's own cluster, from which the topics and groups of earlier runs must be removed
-   * first.
+   * Identifies the topics and groups that earlier runs left behind, so that this run can delete them first. Omitted on
+   * a temporary cluster.
    */
   readonly earlier?: EarlierRunLookup;
   /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
   readonly quotas?: QuotaChangeTracker;
   /**
-   * If true, an aborted run neither restores the cluster nor reads its logs. Set it when the cluster is deleted after
+   * If true, aborting the run skips the cleanup and the reading of the logs. Use it for a cluster that is deleted after
    * the run.
    */
   readonly skipsSettlingOnAbort?: boolean;
@@ -61,16 +61,16 @@ export type DrillRunOptions = {
 
 const sampleMs = 100;
 const placementMs = 30_000;
-/** The range of the seeded random delay before an incident begins. */
+/** When a user is on call, the incident begins after a random delay in this range. */
 const calmMs = { least: 3000, most: 12_000 };
 /**
- * An incident ends after this time even if the user has not closed it. The limit is slightly shorter than the time that
- * producers take to reach their maximum record count.
+ * An incident ends after this time even if the user has not closed it. This keeps the producers of the built-in
+ * incidents below their limit of 200,000 records.
  */
 const onCallMsMax = 1_200_000;
 /**
- * If no user is on call, an incident is fixed automatically after this time. A shorter disruption might not count as a
- * symptom.
+ * When no user is on call, the incident's fix is applied after the clients have been affected for this long. A shorter
+ * disruption could be dismissed as noise.
  */
 const unattendedMs = 2500;
 /**
@@ -122,7 +122,7 @@ export class DrillRun {
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
-      // During an incident, hide the faults that the steps inject from the user who has to diagnose them.
+      // If a user is on call, hide the injected faults, because the user is supposed to diagnose them.
       world: this.onCall === null ? world : { ...world, control: world.incidentFilter.over(world.control) },
       client: this.#client,
       clients: this.#clients,
@@ -249,7 +249,10 @@ export class DrillRun {
     });
   }
 
-  /** Resolves when the incident is closed and its outcome is known. With no one on call, the `cure` steps fix it. */
+  /**
+   * Waits until the incident is over and it is known whether it was fixed. If no user is on call, this runs the drill's
+   * `cure` steps.
+   */
   async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;
     const isTopic = incidentCauses[incident.cause].at === 'topic';

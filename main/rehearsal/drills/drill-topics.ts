@@ -24,7 +24,7 @@ export function areTopicsReady(
 ): boolean {
   return plan.topics.every((topic) => {
     const name = prefix + topic.name;
-    // The view may still show an earlier run's topic of the same name.
+    // Compare topic ids, because the cluster view may still show a deleted topic of the same name from an earlier run.
     const topicId = topics.find((each) => each.topic === name)?.topicId;
     if (topic.exists !== true && topicId !== ids.get(topic.name)) return false;
     const mine = partitions.filter((each) => each.topic === name);

@@ -9,11 +9,10 @@ export const nameSchema = v.pipe(
 
 export const positiveIntegerSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
 
-/** Kafka settings by name. */
 export const configsSchema = v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]));
 
 const durationForm = 'a duration is like 250ms, 10s or 2m';
-/** `10s`, `250ms`, or milliseconds. */
+/** A duration: a string such as `10s` or `250ms`, or a number of milliseconds. */
 export const durationSchema = v.union(
   [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationForm)), v.pipe(v.number(), v.minValue(0))],
   durationForm,
@@ -35,7 +34,7 @@ export const brokerRoleSchema = v.pipe(
   ),
 );
 
-/** Converts a duration or an offset to milliseconds. */
+/** Converts a duration such as `10s` or `-2m` to milliseconds. A number is returned unchanged. */
 export function parseDurationMs(value: string | number): number {
   if (typeof value === 'number') return value;
   const match = /^([-+]?[\d.]+)(ms|s|m)$/.exec(value);

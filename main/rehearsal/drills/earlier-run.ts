@@ -1,5 +1,5 @@
-// Removes the leftovers of earlier runs from a user's cluster, where drill topics and groups start with `drill-`.
-// Anything that cannot be proven to belong to a drill is kept.
+// Deletes the topics and groups that earlier drill runs left on a user's cluster. The `drill-` name prefix alone is not
+// enough for deletion: there must also be evidence that a drill created the resource.
 
 import type { ClusterClient, TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -21,7 +21,10 @@ export type EarlierRunLookup = {
   notePresent(topicIds: ReadonlySet<string>): void;
 };
 
-/** Deletes the topic if it exists. Throws ClusterError if it cannot be read or holds records that no drill wrote. */
+/**
+ * Deletes the topic if it exists. To protect user data, it first reads the first record of each partition. Throws
+ * ClusterError if that read fails, or if such a record was not written by a drill.
+ */
 export async function removeEarlierTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
@@ -37,8 +40,8 @@ export async function removeEarlierTopic(client: ClusterClient, clock: Clock, na
 }
 
 /**
- * Deletes the topics of earlier runs, and empty groups that have offsets only in such topics. Topics in `replaced` are
- * skipped, because the next run deletes them when it creates its own.
+ * Deletes the topics that earlier runs created, and the empty groups that read only those topics. Topics named in
+ * `replaced` are left for the new run, which deletes and recreates them itself.
  */
 export async function removeEarlierRunResources(
   client: ClusterClient,
@@ -81,8 +84,8 @@ export async function removeEarlierRunResources(
 }
 
 /**
- * Whether a topic contains records that a drill wrote. Returns false for an empty or unreadable topic, which might
- * belong to the user.
+ * Whether every non-empty partition starts with a record that a drill wrote. Returns false for an empty or unreadable
+ * topic, which might belong to the user.
  */
 async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: string): Promise<boolean> {
   const messages = await readFirstMessages(client, clock, name).catch(() => []);

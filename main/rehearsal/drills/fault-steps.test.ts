@@ -28,7 +28,7 @@ test.each([
     'holdMessage: { api: Produce, from: checkout, to: broker 1, answer: true, for: 5s }',
     'hold: { api: Produce, from: checkout, to: broker 1, message: answer, for: 5s }',
   ],
-])('%s means %s', (old, today) => {
+])('the legacy step %s is equivalent to %s', (old, today) => {
   expect(actionOf(old)).toEqual(actionOf(today));
 });
 

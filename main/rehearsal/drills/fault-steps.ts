@@ -16,14 +16,17 @@ import {
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
-  /** The peers whose connections the fault affects. If empty, the fault's default peer is used. */
+  /**
+   * The other ends of the connections that the fault affects. If the list is empty, the default for the fault kind
+   * applies.
+   */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
   readonly amounts: Readonly<Record<string, unknown>>;
 };
 
 type StepSchema = v.GenericSchema<unknown, FaultStep>;
-/** `disk-full` is `diskFull` in YAML. */
+/** Converts a fault kind to its step name in YAML, for example `disk-full` to `diskFull`. */
 type StepName<Kind extends string> = Kind extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<StepName<Rest>>}`
   : Kind;
@@ -80,7 +83,7 @@ function stepSchema(kind: FaultKind): StepSchema {
   );
   const needsNone = needsOne !== true && own.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
-  // The short form, such as `diskFull: leader of payments-0`.
+  // A fault without required settings can be written with only its broker, as in `diskFull: leader of payments-0`.
   const alone = v.pipe(
     brokerRoleSchema,
     v.transform((broker) => toStep(kind, { of: broker })),

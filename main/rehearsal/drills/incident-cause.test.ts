@@ -42,6 +42,6 @@ test.each<[string, Partial<PostIncidentState>]>([
   expect(await check(name, repaired)).toBe(true);
 });
 
-test('a topic setting also counts as restored when it has the value from the cure steps', async () => {
+test("a changed topic setting counts as restored once it is set to the value in the incident's fix", async () => {
   expect(await check('topic-setting', { ...repaired, events: sizeLimits('70', '1048588') })).toBe(true);
 });

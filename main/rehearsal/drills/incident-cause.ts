@@ -34,7 +34,8 @@ export async function isCauseRemoved(
 
 async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
-    // `isCauseRemoved` has already checked that all brokers are running and that no fault is active.
+    // These actions need no check here: `isCauseRemoved` has verified that all brokers are running and no fault is
+    // active.
     case 'broker':
     case 'rollingRestart':
     case 'fault':
@@ -61,7 +62,10 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
   }
 }
 
-/** Whether the topic's override was deleted, or has the value that the incident's `cure` steps would set. */
+/**
+ * Whether a topic setting that the incident changed has been restored. It must have been deleted, or set to the value
+ * in the incident's `cure` steps.
+ */
 function isSettingRestored(
   topic: string,
   name: string,

@@ -21,7 +21,10 @@ const plan: IncidentPlan = {
 };
 const closedAtMs = 5000;
 
-/** Each function takes the seconds since the incident was closed, which are negative before that. */
+/**
+ * Describes how the clients behave over time. Each function takes the time in seconds, with 0 at the moment when the
+ * user closes the incident.
+ */
 type Scenario = {
   readonly isAnswered?: (seconds: number) => boolean;
   readonly lag?: (seconds: number) => number;
@@ -110,7 +113,7 @@ test.each<[string, Scenario]>([
     { isAnswered: () => false, pendingMs: (s) => (s < 40 ? 5000 + s * 1000 : 0) },
   ],
   ['the consumers cannot keep up', { lag: (s) => 1000 + 10 * s }],
-])('an incident whose cause was removed counts as fixed on an overloaded machine where %s', async (_, scenario) => {
+])('on an overloaded machine, removing the cause fixes the incident even if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
 });
 
@@ -118,6 +121,6 @@ test.each<[string, Scenario]>([
   ['records keep failing', { isAnswered: () => false, failed: (s) => Math.floor(s) }],
   ['a record is never acknowledged', { isAnswered: () => false, pendingMs: (s) => 5000 + s * 1000 }],
   ['the consumers read nothing', { lag: () => 1000, consumed: () => 0 }],
-])('an incident whose cause was removed counts as not fixed when %s', async (_, scenario) => {
+])('removing the cause does not fix the incident if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
 });

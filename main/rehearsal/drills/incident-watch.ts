@@ -12,35 +12,37 @@ import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
 
-/** After an incident is closed, clients that are still affected get this long to show progress. */
+/**
+ * After the user closes an incident, stop waiting for the clients to recover once they have not improved for this long.
+ */
 const progressTimeoutMs = 15_000;
 /**
- * If no symptom appears within this time after the user closes an incident, the user is assumed to have prevented the
- * symptom.
+ * If the clients have had no symptom by this time after the user closed the incident, assume that the user fixed it
+ * before they were affected.
  */
 const symptomTimeoutMs = 8000;
 /** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
 const closingMsMax = 120_000;
-/** Slow producers count as working once all the records that they sent over this period have been acknowledged. */
+/**
+ * On an overloaded machine, a producer counts as working once it has received acknowledgements for this many
+ * milliseconds' worth of new records, however late.
+ */
 const workingMs = 2500;
 
 export class IncidentWatch {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new SymptomTracker();
-  /** When each of the plan's signals first appeared. */
+  /** For each observable sign in the plan's `signals`, the time at which it first appeared, or null. */
   readonly #seenMs: (number | null)[];
   #brokeMs: number | null = null;
   #places: readonly string[] = [];
-  /**
-   * How badly the clients are affected: zero while they are healthy, and otherwise positive and growing with consumer
-   * lag.
-   */
+  /** How badly the clients are affected: 0 while they are healthy, otherwise 1 plus the consumer lag. */
   #severity = 0;
   #facts: RunObservations | null = null;
   /**
-   * The time at which the repairs were complete. Set only if the cause was removed and the clients work again, but
-   * remain too slow to count as healthy.
+   * The time at which the last repair finished. It is used as the recovery time when the clients work again but stay
+   * slow, as on an overloaded machine. Null in all other cases.
    */
   #fixedMs: number | null = null;
 
@@ -69,9 +71,9 @@ export class IncidentWatch {
   }
 
   /**
-   * Resolves when the outcome of a closed incident is known. The incident is fixed if its clients are healthy again.
-   * Health is defined by latency and lag, however, which an overloaded machine also raises. So the incident is also
-   * fixed if its cause has been removed and the clients work, at any speed.
+   * Waits until it is known whether a closed incident was fixed. Normally, it is fixed if the clients' latency and lag
+   * are healthy again. An overloaded machine may never reach those levels, so it is also enough that the cause is gone
+   * and the clients make progress.
    */
   async untilDecided(
     clock: RunClock,
@@ -88,9 +90,8 @@ export class IncidentWatch {
   }
 
   /**
-   * Waits until the clients have recovered, or are still affected and have stopped making progress. The wait has no
-   * fixed length, because a fix takes effect with a delay: the repair has to finish, a backlog has to drain, and the
-   * clients have to stay healthy for a while.
+   * Waits until the clients have recovered or have stopped improving. A fixed delay would not work, because the time
+   * that a repair takes and that a backlog needs to drain varies.
    */
   async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
     const sinceMs = this.#brokeMs ?? Infinity;
@@ -159,8 +160,8 @@ export class IncidentWatch {
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isCorrect = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#places.includes(place);
-    // Find the first diagnosis after the last wrong one. A correct diagnosis that was later replaced by a wrong one
-    // does not count.
+    // Only the user's final answer counts. If it is correct, this finds the earliest diagnosis from which all answers
+    // were correct.
     const finalDiagnosis = diagnoses.slice(diagnoses.findLastIndex((each) => !isCorrect(each)) + 1)[0];
     return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: finalDiagnosis?.atMs ?? null };
   }

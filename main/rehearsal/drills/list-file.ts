@@ -9,7 +9,7 @@ export class PersistedList<Note> {
   readonly #location: PersistedListLocation | null;
   readonly #name: string;
   readonly #schema: v.GenericSchema<Note>;
-  /** Null until the file was read. */
+  /** The cached list, or null until the file has been read. */
   #notes: readonly Note[] | null = null;
 
   /** If `location` is null, the list is kept only in memory. */
@@ -23,7 +23,10 @@ export class PersistedList<Note> {
     return (this.#notes ??= this.#read());
   }
 
-  /** Disk errors do not stop a drill. The list is then kept in memory until the app closes. */
+  /**
+   * Replaces the list. A disk error is ignored so that it does not stop a drill, and the list then exists only in
+   * memory.
+   */
   write(notes: readonly Note[]): void {
     this.#notes = notes;
     if (this.#location === null) return;

@@ -42,7 +42,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     programs: planPrograms(planning),
     registrars: Object.entries(registrars).map(([key, each]) => ({ ...each, name: key })),
     questions: predict,
-    // Plan the steps first, because the incident may use the names that they define with `as`.
+    // `steps` must be planned before `incident`, which may refer to broker names that the steps define with `as`.
     steps: planSteps(file.steps, ['steps'], planning),
     incident: planIncident(planning),
     expectations: Object.entries(file.expect).map(([measure, bound]) => ({ measure, bound })),

@@ -20,13 +20,16 @@ export const programSchema = v.strictObject({
   from: v.optional(topics),
   /** The output topic or topics. */
   to: v.optional(topics),
-  /** Where a result contains the id of its input record, such as `value.orderId`. Defaults to the key. */
+  /**
+   * An expression that extracts the input record's id from an output record, such as `value.orderId`. Defaults to the
+   * record key.
+   */
   match: v.optional(text),
-  /** A command that prints the ids of all results, for programs whose results are not in Kafka. */
+  /** For a program that writes outside Kafka: a command that prints the ids of all records that it has processed. */
   check: v.optional(command),
   /** A command that runs once before the program starts, for example to clear a database. */
   reset: v.optional(command),
-  /** A command that hands `{record}` to a program that has no input topic. */
+  /** For a program that has no input topic: a command that passes one record, `{record}`, to the program. */
   send: v.optional(command),
   /** The template for record keys. Defaults to `{id}`. */
   key: v.optional(v.string()),
@@ -37,16 +40,13 @@ export const programSchema = v.strictObject({
   schema: v.optional(text),
   /** The Protobuf message type in `schema`. Defaults to the first one. */
   message: v.optional(text),
-  /** A project file whose topics, schemas and seeds are created before the program starts. */
+  /** A Highwater project file. Its topics, schemas and seed records are created before the program starts. */
   file: v.optional(text),
-  /** The schema registry's port, for a program in which that address is fixed. */
+  /** The schema registry's port. Set it if the program has a hard-coded registry address. */
   registryPort: v.optional(portSchema),
   /** The template for record values, in which `{id}` and `{number}` are replaced. */
   record: v.optional(v.string()),
-  /**
-   * The program is ready once it prints this text. By default, it is ready once it has processed records from every
-   * partition.
-   */
+  /** If set, no input records are written until the program prints this text. */
   ready: v.optional(text),
   /** If false, the program is not restarted when it exits on its own. */
   restarts: v.optional(v.boolean(), true),
@@ -64,6 +64,6 @@ export const disturbSchema = v.strictObject({
   atStart: v.optional(v.boolean(), false),
   /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */
   tries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)), 1),
-  /** The remaining tries are skipped as soon as this measure is not zero. */
+  /** Stops repeating the fault once this counter is above zero. */
   until: v.optional(v.picklist(['recordsLost', 'recordsTwice', 'standstills'])),
 });

@@ -60,7 +60,7 @@ test('heal() and quota restoration undo only the changes that the run itself mad
   client.close();
 });
 
-test("restoring an interrupted run's quotas does not overwrite a quota that was changed since", async () => {
+test('cleanup after an interrupted run keeps a quota that the user has changed in the meantime', async () => {
   const cluster = new SimulatedCluster(3, 1);
   await cluster.startAll();
   const { world } = cluster;

@@ -1,5 +1,6 @@
-// Tracks what a run changes in a user's cluster (faults, stopped brokers and client quotas) and undoes exactly those
-// changes at the end. Faults that the run did not inject remain, and brokers that it did not stop stay down.
+// Tracks what a run changes in a user's cluster (faults, stopped brokers and client quotas) and undoes those changes at
+// the end. Brokers that crashed during the run are restarted too. The user's own faults remain, and brokers that the
+// user stopped stay down.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -19,21 +20,23 @@ export class RunChangeTracker {
   readonly control: ClusterControl;
   readonly #cluster: ClusterControl;
   readonly #view: Cluster['view'];
-  /** The brokers that were not running when the run began. The run leaves them alone. */
+  /**
+   * The brokers that were not running when the run began. `brokerIds` excludes them, and `heal` does not start them.
+   */
   readonly #idle: ReadonlySet<number>;
-  /** The faults that this run injected. They are compared by identity, since the cluster keeps the same objects. */
+  /** The faults that this run injected. The cluster lists the same objects, so set membership identifies them. */
   readonly #faults = new Set<Fault>();
-  /** Brokers that the run stopped, killed or froze. */
+  /** The brokers that the run stopped, killed or froze, and has not started or resumed since. */
   readonly #stoppedByRun = new Set<number>();
   /**
-   * Changes that may still be in progress. An abort does not wait for the current step, so a broker may still be
-   * stopping.
+   * The broker stops and quota changes that the run has started. `heal` waits for them, because an aborted run can
+   * reach `heal` while a broker is still stopping.
    */
   readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: QuotaChangeTracker;
   /**
-   * Whether this run has changed a quota yet. Before its first change, the run restores any quotas left by an
-   * interrupted run, so that all tracked changes belong to this run.
+   * Whether this run has changed a quota yet. Its first change also restores any quotas that an interrupted earlier run
+   * left behind.
    */
   #hasSetQuota = false;
   #isOver = false;
@@ -59,7 +62,10 @@ export class RunChangeTracker {
     );
   }
 
-  /** Sets a quota and records its previous value, because other applications may use the same client id. */
+  /**
+   * Sets a quota and saves its previous value, so that it can be restored. The user's own applications may use the same
+   * client id.
+   */
   setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     return this.#trackPending(this.#changeQuota(client, clientId, bytesPerSecond));
   }
@@ -136,7 +142,10 @@ export class RunChangeTracker {
     return change;
   }
 
-  /** Throws once `heal` has been called, because a change made by an abandoned step would never be undone. */
+  /**
+   * Throws once `heal` has been called. A step of an aborted run may still be executing, and nothing would undo its
+   * changes.
+   */
   #requireActive(): void {
     if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over and can’t make further changes');
   }

@@ -10,7 +10,7 @@ export class RunClock {
   readonly #clock: Clock;
   readonly #poll: () => void;
 
-  /** If the callback throws, the current wait fails with its error. */
+  /** `poll` is called repeatedly during every wait. If it throws, the wait fails with that error. */
   constructor(clock: Clock, poll: () => void) {
     this.#clock = clock;
     this.#poll = poll;

@@ -10,7 +10,7 @@ test('publishes a step when it begins and when it ends, but not afterwards', () 
   expect(progress.takeChanges().steps).toEqual([]);
 });
 
-test('an important narrated sentence stays visible for a minimum time before a less important one replaces it', () => {
+test('a less important narration does not replace the current one until it has been shown for a minimum time', () => {
   const progress = new RunProgress();
   progress.narrate({ sentence: 'Broker 1 leads orders-0.', weight: 3 }, 1000);
   progress.narrate({ sentence: 'Broker 2 is back.', weight: 1 }, 2000);

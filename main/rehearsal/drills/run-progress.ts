@@ -3,7 +3,7 @@
 import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from '../../contract/drill-views.ts';
 import type { NarratedSentence } from '../timeline/run-narrator.ts';
 
-/** A narrated sentence stays on screen for this long before a less important sentence may replace it. */
+/** A sentence of the live commentary stays on screen for this long before a less important sentence may replace it. */
 const readingMs = 1500;
 
 export class RunProgress {
@@ -13,7 +13,7 @@ export class RunProgress {
   #narration = '';
   /** The importance and start time of the current narration. */
   #narrated = { weight: 0, atMs: -Infinity };
-  /** The number of steps and samples that were published and have not changed since. */
+  /** How many steps and samples have been published in their final form. The next update starts at these indexes. */
   #published = { steps: 0, samples: 0 };
 
   get steps(): readonly DrillStepRecord[] {

@@ -17,7 +17,7 @@ export type RunStoreOptions = {
 
 export class RunStore {
   readonly #options: RunStoreOptions;
-  /** Newest first; null until the directory was read. */
+  /** The summaries of the saved runs, newest first. Null until the directory has been read. */
   #summaries: DrillRunSummary[] | null = null;
   /** The topics of all saved runs, under their names in the cluster. */
   readonly #topics = new Set<string>();
@@ -44,7 +44,7 @@ export class RunStore {
     }
   }
 
-  /** Newest first. */
+  /** Returns the summaries of the saved runs, newest first. */
   list(): readonly DrillRunSummary[] {
     if (this.#summaries !== null) return this.#summaries;
     const { disk, runsDirectory } = this.#options;
@@ -55,7 +55,7 @@ export class RunStore {
         try {
           return [this.#summarized(this.read(file.slice(0, -runFileExtension.length)))];
         } catch {
-          // Skip foreign or truncated files, and leave them untouched.
+          // Skip a file that is truncated or is not a run file. Do not delete it.
           return [];
         }
       });
@@ -70,7 +70,7 @@ export class RunStore {
   }
 
   #summarized(run: DrillRunRecord): DrillRunSummary {
-    // The file's contents are not validated, so the field may be missing.
+    // Run files are only partly validated when they are read, so `topics` may be missing.
     const { topics = [] } = run as Partial<DrillRunRecord>;
     for (const topic of topics) this.#topics.add(topic);
     return summaryOfRun(run);

@@ -21,7 +21,7 @@ const readBackMs = 30_000;
 /** How long to wait for a run's last events. Brokers send telemetry ten times per second. */
 export const telemetryDelayMs = 300;
 
-/** Returns the final logs of the drill's topics. Throws if a client cannot finish or a log cannot be read. */
+/** Returns the final logs of the drill's topics. Throws if a copier cannot finish its input or a log cannot be read. */
 export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
@@ -49,7 +49,7 @@ async function untilRead({ clients, clock }: FinishRunOptions): Promise<void> {
   let quietSinceMs = clock.nowMs;
   await clock.until(() => {
     if (groups.some((group) => group.lag() > 0)) quietSinceMs = clock.nowMs;
-    // Wait for telemetry to deliver the final high watermarks.
+    // The lag must stay at zero for a while, because it is computed from high watermarks that arrive with a delay.
     return clock.nowMs - quietSinceMs >= telemetryDelayMs;
   }, drainMs);
 }
@@ -68,7 +68,7 @@ async function drainPrograms(clients: DrillClients): Promise<void> {
   await clients.stopPrograms();
 }
 
-/** Imports the registry code lazily, since few drills need it. */
+/** Checks that no registered schema was lost. The registry code is imported lazily, since few drills need it. */
 async function readSchemas({ world, client, clients }: FinishRunOptions): Promise<void> {
   const { registrars } = clients;
   if (registrars.size === 0) return;

@@ -41,7 +41,9 @@ export class StepRunner {
     this.#lastFault = takePreFaultSnapshot(options.world.view(), options.clock.originMs);
   }
 
-  /** `as` is the name by which later steps can refer to this step's broker. */
+  /**
+   * Performs one step's action. If `as` is given, later steps can use it as a name for the broker that was acted on.
+   */
   async act(action: DrillAction, as: string | null): Promise<ActionResult> {
     const done = await this.#execute(action, as);
     if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
@@ -64,7 +66,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Bind the `as` name to the broker immediately, because the same step may also refer to "the other follower".
+          // Save the `as` name as soon as the step's first broker is resolved. The role "other follower" excludes named
+          // brokers, and it may appear in this same step.
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };

@@ -4,7 +4,7 @@ import { TopicOffsets } from './topic-offsets.ts';
 const partitions = (...ends: (number | null)[]) =>
   ends.map((end, partition) => ({ topic: 'payments', partition, logEndOffset: end, highWatermark: end }));
 
-test('a partition without a leader keeps its offsets, and a truncation lowers them', () => {
+test("a leaderless partition counts with its last known offsets, while a truncation lowers the topic's sum", () => {
   const offsets = new TopicOffsets();
   const sums = [partitions(100, 50), partitions(null, 60), partitions(80, 60)].map(
     (each) => offsets.sample('payments', each).highWatermark,

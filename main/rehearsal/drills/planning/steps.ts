@@ -56,11 +56,11 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
-  // The legacy form `hold: 10s` is a wait, not a fault.
+  // Return if the step injects no fault. That includes the legacy `hold: 10s`, which is a wait.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);
-  // The sender of a held message may be one of the drill's producers. A producer's name is also its client id.
+  // In a `hold` step, `from` may name one of the drill's producers. Its name is then used as the client id to match.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];

@@ -23,7 +23,7 @@ export function legendHtml(lanes: readonly TimelineLane[]): string {
   return `<p class="legend">${entries.join('')}</p>`;
 }
 
-/** The lanes of the Drills screen: steps, brokers, clients, transactions. */
+/** Draws the same timeline as the Drills screen, with one row for each lane. */
 export function renderTimelineSvg(run: DrillRunRecord, lanes: readonly TimelineLane[]): string {
   const x = scale(run);
   const bottom = lanes.length * laneHeight;
@@ -90,7 +90,7 @@ export function chartHtml(run: DrillRunRecord, chart: RunChart, isMain: boolean)
       `<line x1="${labelWidth}" x2="${width}" y1="${y(value)}" y2="${y(value)}" stroke="var(--line)"/><text x="${labelWidth - 8}" y="${y(value) + 4}" text-anchor="end">${text(format(value))}</text>`,
   );
   const curves = lines.map((line) => `<path d="${curvePath(run, line, y)}" ${strokeOf(line)}/>`);
-  // The nested SVG cuts off the values above the ceiling.
+  // Wrap the curves in a nested SVG, which clips the values above the top of the y axis.
   const plot = `<svg y="${top}" width="${width}" height="${bottom - top + 2}" viewBox="0 ${top} ${width} ${bottom - top + 2}">${curves.join('')}</svg>`;
   return `<p class="legend"><b>${text(title)}</b>${legend.join('')}${note === null ? '' : `<span>${text(note)}</span>`}</p>
 <div class="wide"><svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${text(title)}">${grid.join('')}${plot}${bandsSvg(run, chart, top, bottom)}${axis(run, height)}</svg></div>`;

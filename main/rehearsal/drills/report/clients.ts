@@ -22,7 +22,7 @@ i.deciding{border-color:var(--bad);background:repeating-linear-gradient(135deg,v
 i.learning{border:1px dashed var(--warn)}i.unanswered{border-color:var(--warn);background:var(--panel)}
 i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{background:var(--warn)}`;
 
-/** The table is truncated to this many rows, with a note. */
+/** The maximum number of rows. If there are more outages, a note below the table says so. */
 const rowsMax = 60;
 
 /** Renders the table of client outages, or returns an empty string if there were none. */

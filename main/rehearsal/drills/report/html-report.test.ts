@@ -205,7 +205,7 @@ it('omits the outage and rebalance tables when there are none', () => {
 });
 
 it('shows a rebalance with its members and unassigned partitions, and escapes its reason', () => {
-  // On a shared cluster, the groups of drills have a prefix.
+  // The group id has the `drill-` prefix, as it does when a drill runs on the user's cluster.
   const groupId = 'drill-billing';
   const holds = (memberId: string, told: 'rejoined' | 'assigned', ...numbers: number[]): JournalEntry => ({
     kind: 'group.memberHolds',

@@ -61,8 +61,8 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
 }
 
 /**
- * Renders the drill file, the command that repeats the run, and the suggested next drill. The report of a rehearsal
- * omits this section, because a rehearsal has no drill file and is not part of the course.
+ * Renders the drill file, the command that repeats the run, and the suggested next drill. It is not used for outage
+ * rehearsals, which have no drill file.
  */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>

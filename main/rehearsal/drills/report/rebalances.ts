@@ -62,7 +62,7 @@ function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): 
   return views.findLast((group) => group.groupId === groupId)?.protocolType ?? 'consumer';
 }
 
-/** Renders one rebalance. The caller opens the `<h3>` heading, which this completes. */
+/** Renders one rebalance. The result begins inside an `<h3>` element, which the caller must have opened. */
 function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], startMs: number, endMs: number): string {
   const picture = layOutRebalanceDiagram(rebalance, lanes, endMs);
   const axis = diagramTimeAxis(picture, rebalance.wallMs);

@@ -7,7 +7,10 @@ import type { Disk } from '../../../runtime/runtime.ts';
 
 export type ReportPlayer = { readonly script: string; readonly sha256: string };
 
-/** Reads the player that the build puts next to the drill files. Returns null when running from source without a build. */
+/**
+ * Reads the replay script, which the build puts next to the drill files. Returns null when running from source without
+ * a build.
+ */
 export function readReportPlayer(disk: Disk, catalogDirectory: string): ReportPlayer | null {
   const path = `${catalogDirectory}/report-player.json`;
   return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportPlayer) : null;

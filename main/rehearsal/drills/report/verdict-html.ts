@@ -66,7 +66,10 @@ function phasesHtml(verdict: DrillVerdict): string {
   return `<p class="legend"><b>${text(outage.title)}: ${text(formatDuration(outage.ms))}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-/** A probe's trials are not part of the course, so their reports offer no next step. */
+/**
+ * Renders the suggestion of what to run next. Returns an empty string for a probe trial, which is not part of the
+ * course of drills.
+ */
 export function nextStepHtml(run: DrillRunRecord): string {
   if (isProbeTrialRunId(run.runId)) return '';
   const next = chooseNextStep(run);

@@ -1,4 +1,4 @@
-// Renders a verdict and the course of a run as terminal text.
+// Renders a run's verdict and its event log as terminal text.
 
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { describeWriteOutage } from '../../timeline/client-gaps.ts';

@@ -50,7 +50,10 @@ export function computeProducerVerdict(
   };
 }
 
-/** Counts the records whose first copy is stored after a record that the producer sent later. */
+/**
+ * Counts the producer's records that were written out of order within a partition. Only the first copy of a duplicated
+ * record is considered.
+ */
 function reorderedOf(producer: string, logs: readonly FinalLog[]): number {
   let count = 0;
   for (const { records } of logs) {

@@ -21,7 +21,7 @@ export type ElectionEvidence = {
   readonly events: readonly JournalEvent[];
   readonly steps: readonly DrillStepRecord[];
   readonly topics: ReadonlySet<string>;
-  /** In chronological order. */
+  /** The acknowledgements that the clients received, oldest first. */
   readonly acknowledgements: readonly Acknowledgement[];
   readonly refusals: readonly Refusal[];
   readonly strays: readonly NotLeaderError[];
@@ -65,8 +65,8 @@ export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // A rolling restart is a single step that stops several brokers, so also count each broker shutdown or kill as a
-  // fault.
+  // Add the time of each broker shutdown and kill as well. A rolling restart is a single step, but it can cause an
+  // election with every broker that it stops.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }
@@ -138,7 +138,8 @@ function partitionElections(input: ElectionEvidence, faults: readonly number[]):
       const acts = leading.find((each) => isSame(each.entry, entry) && each.entry.leaderEpoch === entry.leaderEpoch);
       const actsAtMs = Math.max(acts?.atMs ?? atMs, atMs);
       const nextAtMs = led.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
-      // An acknowledgement that precedes the client's last NOT_LEADER_OR_FOLLOWER came from the old leader.
+      // If the client still got NOT_LEADER_OR_FOLLOWER after an acknowledgement, it had not found the new leader yet.
+      // That acknowledgement must have come from the old leader.
       const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
         input.strays.some(
           (each) =>

@@ -11,7 +11,8 @@ export function findGuaranteeViolations(evidence: RunEvidence): string[] {
   const skipping = new Set(
     plan.groups.filter((each) => each.offsetReset === 'latest').map(({ name }) => prefix + name),
   );
-  // A group with auto.offset.reset=latest intentionally commits past records that it never received.
+  // Exclude the commits of groups with auto.offset.reset=latest. Such a group skips records on purpose, which would
+  // otherwise be reported as a violation.
   const isAfterReset = (event: HistoryEvent): boolean => event.type === 'committed' && skipping.has(event.group);
   const sent = [...clients.producers.values()].flatMap(({ plan, sentRecords }) =>
     sentRecords

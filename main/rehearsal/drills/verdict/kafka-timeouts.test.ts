@@ -37,7 +37,7 @@ test("reports Kafka's 9 s broker session timeout for a killed leader, but not th
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: told(shrunk(3)) } as const;
   expect(findShortenedTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
-  // Members of a classic group set their own session timeout, regardless of the cluster's profile.
+  // Expect the same result for both profiles, because members of a classic group choose their own session timeout.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
     expect(findShortenedTimeouts({ plan, profile, events: [] })).toEqual([

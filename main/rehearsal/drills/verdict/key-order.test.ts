@@ -19,7 +19,7 @@ const read = (...numbers: number[]) =>
 const keys = ['shoes', 'games', 'shoes', 'shoes', null, null];
 const producers = new Map([['shop', { sentRecords: keys.map((key) => ({ key })) }]]);
 
-test('counts a record as out of order only after a newer record with the same key, and ignores redeliveries', () => {
+test('a record is out of order if it is first read after a newer record with the same key', () => {
   expect(countOutOfKeyOrderRecords([read(0, 2), read(1, 3)], producers)).toBe(0);
   expect(countOutOfKeyOrderRecords([read(3), read(0, 1, 2)], producers)).toBe(2);
   expect(countOutOfKeyOrderRecords([read(0, 2, 3), read(0, 2, 3)], producers)).toBe(0);

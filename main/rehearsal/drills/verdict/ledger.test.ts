@@ -60,7 +60,7 @@ function ledgerOf(client: string, sentRecords: SentRecord[]) {
   return buildLedgers([{ plan: producer, sentRecords }], [], evidence)[0];
 }
 
-test('gives every record exactly one outcome, and counts an unacknowledged missing record as unknown rather than lost', () => {
+test('classifies each record as written once, duplicated, lost or unknown', () => {
   const ledger = ledgerOf('retries', [
     sending(0),
     sending(1, { attempts: 2 }),
