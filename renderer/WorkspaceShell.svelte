@@ -64,7 +64,8 @@
     const production = new ProductionGuard(() => {
       const shown = all.find(workspace);
       if (shown?.settings.kind !== 'external') return null;
-      // A read-only connection rejects destructive requests, so the production confirmation is unnecessary for it.
+      // Returning the cluster's name makes destructive requests ask for confirmation. A read-only production connection
+      // needs no confirmation, because it rejects those requests anyway.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
     const link = production.guard(linkForWorkspace(owners.link, workspace));
@@ -85,8 +86,8 @@
   setLateRefusalHandler((what, refusal) => page.notices.refused(what, refusal));
   setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
-  // Menus are created when they open, so start tracking the input device now. A menu opened by keyboard highlights its
-  // first item.
+  // Start tracking whether the user is on the keyboard or the mouse. A menu highlights its first item if it was opened
+  // by keyboard, but it is created too late to see the key press itself.
   new IsUsingKeyboard();
   onMount(() => page.clusterPreferences.follow());
   onMount(() => cluster.follow());
@@ -95,12 +96,13 @@
   onMount(() => () => page.generations.end());
   onMount(() => () => notices.leave());
   const own = $derived(workspaces.find(workspace));
-  /** Whether the cluster list is shown. That screen does not need a running cluster. */
+  /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */
   const ofAll = $derived(router.route.screen === 'workspaces');
   const showsDrills = $derived(router.route.screen === 'drills' && cluster.model?.facts.external === null);
   $effect(() => {
     if (!showsDrills || !page.appPreferences.isLoaded) return;
-    // A failed check needs no notice here, because a draft is checked again before it runs.
+    // Validate the drill drafts that were restored from an earlier session. Ignore a failed request, because each draft
+    // is validated again before it runs.
     untrack(() => void page.drills.drafts.checkRestored().catch(() => undefined));
   });
   const isStopped = $derived(own !== null && own.figures === null);
@@ -160,9 +162,10 @@
   let goPressedAtMs = -Infinity;
 
   const keys: Readonly<Record<string, () => void>> = {
-    // Each screen marks its search field with `data-search`.
+    // A screen's main search box has the `data-search` attribute.
     '/': () => document.querySelector<HTMLInputElement>('[data-search]')?.focus(),
-    // Disabled on the cluster list, where it would be unclear which cluster gets the topic.
+    // `c` opens the Create topic dialog. It does nothing on the list of all clusters, where the target cluster would be
+    // ambiguous.
     c: () => (screen.createTopicOpen = cluster.model !== null && !ofAll),
     i: () => (preferences.showInternal = !preferences.showInternal),
     t: () => preferences.nextTheme(),
@@ -190,8 +193,8 @@
         <GenerationBar />
       {/if}
       <!--
-        Use one ScreenFrame for both the cluster list and the cluster's screens, so that its cache of loaded views
-        survives switching between them.
+        The list of all clusters and the screens of one cluster share this ScreenFrame, so that it keeps its cache of
+        loaded screens when the user switches between them.
       -->
       <ScreenFrame />
       {#if !ofAll}<StatusBar />{/if}

@@ -1,5 +1,5 @@
-// A scripted replacement for the engine, for developing and testing the page in isolation. It imitates what a cluster
-// looks like from outside (timeouts, fencing, elections, catching up) without running a broker. It is never shipped.
+// A scripted fake of the engine, for developing and testing the page on its own. It runs no brokers, but imitates the
+// visible behavior of a cluster, such as fencing and elections. It is not part of the released app.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { handleFixtureFaultRequest } from './fixture-faults.ts';

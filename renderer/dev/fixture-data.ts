@@ -23,7 +23,7 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { FixtureRefusal, type FixtureWorld, type FixturePartition, findReplica } from './fixture-world.ts';
 
 const recordsPerBatch = 6;
-/** Number of most recent records that a partition's segment files contain. */
+/** The simulated segment files of a partition hold only this many of its most recent records. */
 const recordsOnDisk = 1_800;
 const batchesPerSegment = 130;
 const batchesPerEntry = 4;

@@ -1,5 +1,5 @@
-// Serves the built renderer and the fixture cluster on a loopback port, over the same messages as the real
-// browser host. For development and for tests/e2e/renderer.spec.ts only.
+// Serves the built renderer and the fixture cluster on a loopback port. It speaks the same WebSocket protocol as the
+// real server. It is used only for development and in browser tests.
 
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -9,7 +9,10 @@ import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRefusal, type FixtureScenario } from './fixture-world.ts';
 
-/** The interval between pushes. Each push triggers a redraw, which a browser test pays for as long as it runs. */
+/**
+ * The interval between cluster updates. It is longer than the real engine's, because each update makes the page redraw
+ * and so slows down browser tests.
+ */
 const tickMs = 250;
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -25,8 +28,8 @@ export type FixtureServer = {
   /** Disconnects all pages. While `refusing` is true, they cannot reconnect. */
   disconnect(refusing: boolean): void;
   /**
-   * Runs `act` and drops the next cluster delta, so that a test can check that the page detects the missing delta
-   * number.
+   * Runs `act`, then skips sending the next cluster delta. Tests use this to check that the page notices a gap in the
+   * delta numbers.
    */
   skipDelta(act: () => void): void;
   /** Stops or resumes the cluster's clock, for screenshots. */

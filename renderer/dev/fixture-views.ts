@@ -26,8 +26,8 @@ export class FixtureViews {
   }
 
   /**
-   * Whether this is the large scenario (10,000 partitions on three brokers), which reports the pauses and latencies of
-   * a busy cluster.
+   * Whether the fixture runs the `large` scenario (10,000 partitions). That scenario reports long pauses and high
+   * latencies, as a busy cluster would.
    */
   get #isBusy(): boolean {
     return this.#world.scenario === 'large';

@@ -28,7 +28,7 @@ test('exchanges a code for a token and removes it from the URL, keeping the hash
   expect(shown).toEqual(['http://127.0.0.1:1/#/topics?q=a']);
 });
 
-test('finds the stored token after a reload, in another tab, and when a used link is opened again', async () => {
+test('falls back to the stored token when the URL has no code or an already used one', async () => {
   const { open } = browser();
   await open('http://127.0.0.1:1/?code=good');
   expect(await open('http://127.0.0.1:1/')).toBe('token-1');

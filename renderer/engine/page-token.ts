@@ -1,6 +1,8 @@
-// Obtains the token that authenticates this page to the engine. The URL carries either a single-use code or, from a
-// host that does not issue codes, the token itself. Both are removed from the URL before anything is rendered. The
-// token is saved in local storage for reloads and other tabs, and becomes invalid when the app exits.
+// Obtains the token that authenticates this page to the engine.
+//
+// The URL normally carries a single-use code, which is exchanged for the token. It can also carry the token itself. The
+// code or token is removed from the URL before anything is rendered. The token is saved in local storage for reloads
+// and other tabs, and becomes invalid when the app exits.
 
 const key = 'highwater.token';
 
@@ -11,7 +13,7 @@ type Page = {
   fetch(address: string, options: { method: 'POST' }): Promise<Pick<Response, 'ok' | 'text'>>;
 };
 
-/** Returns the token, or null if this browser has never been authorized. */
+/** Returns the token, or null if neither the URL nor local storage provides one. */
 export async function obtainToken(page: Page): Promise<string | null> {
   const address = new URL(page.location.href);
   const code = address.searchParams.get('code');

@@ -1,4 +1,4 @@
-// A link to the engine that is limited to one workspace. All screens use it, so none can address the wrong cluster.
+// Binds a link to the engine to one workspace, so that screens need not pass the workspace with every request.
 
 import type { EngineLink } from './engine-link.ts';
 

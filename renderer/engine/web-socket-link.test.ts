@@ -118,7 +118,7 @@ test('stops reconnecting when the host rejects the token', () => {
   expect(world.sockets).toHaveLength(1);
 });
 
-test('reports that the page was rejected when the host serves HTTP but keeps refusing the WebSocket', async () => {
+test('enters the rejected state when the server responds to HTTP but refuses the WebSocket twice', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];
@@ -134,7 +134,7 @@ test('reports that the page was rejected when the host serves HTTP but keeps ref
   expect(world.sockets).toHaveLength(2);
 });
 
-test('retries immediately when the host starts just after a failed connection attempt', async () => {
+test('reconnects without a back-off if the WebSocket attempt failed but the server now responds to HTTP', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];

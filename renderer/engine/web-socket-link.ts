@@ -17,7 +17,10 @@ const requestTimeoutMs = 30_000;
 const pendingRequestsMax = 64;
 const backOffFirstMs = 250;
 const backOffMaxMs = 5_000;
-/** Close codes that mean the host rejected this page: policy violation, and our own codes for a bad token. */
+/**
+ * WebSocket close codes that count as a rejection of this page: 1008 (policy violation), and the application-defined
+ * codes 4401 and 4403.
+ */
 const rejectionCodes = new Set([1008, 4401, 4403]);
 
 type Socket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
@@ -61,7 +64,7 @@ class WebSocketLink {
   #pendingCount = 0;
   #attempt = 0;
   #lostAtMs = 0;
-  /** Whether the host was known to be up when the last connection attempt began. */
+  /** Whether the host responded to the previous HTTP check. It is reset when a WebSocket connection succeeds. */
   #wasHostUp = false;
   #cancelRetry: (() => void) | null = null;
   #closed = false;
@@ -170,10 +173,11 @@ class WebSocketLink {
   }
 
   /**
-   * Detects whether the host has rejected this page. Browsers hide a 403 response to a WebSocket handshake, so a
-   * rejection is inferred when the host responds to HTTP but refuses the socket. A host that was not known to be up
-   * before the failed attempt may have just started, so in that case the link retries once before it reports a
-   * rejection.
+   * Checks after a failed connection attempt whether the host has rejected this page.
+   *
+   * Browsers hide the 403 status of a refused WebSocket handshake. The link therefore infers a rejection when the host
+   * responds to HTTP but refuses the socket. The host may also have started just after the failed attempt, so the first
+   * successful HTTP check only triggers another attempt.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

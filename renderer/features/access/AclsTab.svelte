@@ -31,7 +31,7 @@
   type Kind = keyof typeof operationsByResource;
   const kinds = Object.keys(operationsByResource) as Kind[];
   /**
-   * The resource and operation being checked. The tab shows the entries that apply to them and the resulting access.
+   * `kind`, `name` and `operation` come from the URL and form the access query, such as "Who may Read topic orders?".
    */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
   const name = $derived(

@@ -1,4 +1,7 @@
-<!-- Adds a local broker, with an optional rack and the option to move its share of the replicas to it. -->
+<!--
+  A dialog that adds a broker to a local cluster. The user can set its rack, and choose to move some existing replicas
+  to it.
+-->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';

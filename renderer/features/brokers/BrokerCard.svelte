@@ -25,8 +25,8 @@
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
 
-  // `controller` is the crown icon's label, or null if this broker is not the controller. It comes from the quorum
-  // view, because two brokers may each believe that they are the leader.
+  // `controller` is the label of the active controller icon, or null to hide the icon. The parent derives it from the
+  // quorum state instead of the broker's own report, because two brokers may both claim to be the controller.
   const { broker, controller }: { broker: BrokerView; controller: string | null } = $props();
   const { actions, screen } = getPage();
   const model = getModel();

@@ -28,8 +28,8 @@
   const elsewhere = $derived(isExternalBroker(broker));
   const isResponsive = $derived(broker.process === 'running');
   /**
-   * The `broker` object is replaced ten times per second. Effects that need only the id read this derived value, so
-   * that they do not rerun on each replacement.
+   * Every cluster update replaces the `broker` object, ten times per second. This derived id changes only with the
+   * broker, so effects that read it do not rerun on every update.
    */
   const brokerId = $derived(broker.id);
 </script>

@@ -32,7 +32,7 @@
     const sum = leaders.reduce((total, count) => total + count, 0);
     return sum === 0 ? 0 : (Math.max(...leaders) * leaders.length) / sum - 1;
   });
-  /** Partitions whose preferred leader is in sync but is not the leader. */
+  /** The partitions that are not led by their preferred leader, although that replica is in sync. */
   const misplaced = $derived(partitionsWithoutPreferredLeader(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const isGone = ({ pid }: BrokerView): boolean => pid === null;

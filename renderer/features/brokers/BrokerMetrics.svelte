@@ -6,7 +6,10 @@
   import { formatBytes, formatByteRate, formatPercent, formatRate } from '../../text/format.ts';
   import TimeChart from '../../ui/TimeChart.svelte';
 
-  /** `elsewhere` marks an external broker, which does not report its byte rates, CPU or memory to clients. */
+  /**
+   * `elsewhere` is true for a broker of an external cluster. Such a broker does not report its byte rates, CPU or
+   * memory to clients.
+   */
   const { brokerId, elsewhere }: { brokerId: number; elsewhere: boolean } = $props();
   const { cluster } = getPage();
   const model = getModel();

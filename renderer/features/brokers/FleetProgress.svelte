@@ -1,6 +1,6 @@
 <!--
-  Shows the progress of the replica moves for adding or removing a broker, with a Stop button, or the error if they
-  failed.
+  A progress bar for the replica moves that follow adding or removing a broker. The user can stop the moves. If they
+  fail, it shows the error instead.
 -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';

@@ -4,7 +4,10 @@ import { predictEffects, resolveOutage } from '../../../main/contract/outage/pre
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { toOutageInput } from '../../state/outage-input.ts';
 
-/** The counts include only the partitions that have the broker in their ISR. */
+/**
+ * The predicted impact of losing one broker. The partition counts cover only the partitions whose ISR contains that
+ * broker.
+ */
 export type BrokerLossImpact = {
   /** Partitions that would get another leader. */
   readonly moved: number;
@@ -21,7 +24,7 @@ export type BrokerLossImpact = {
    * written with acks=1 could be lost.
    */
   readonly uncommitted: number;
-  /** Groups that work now and would stop. */
+  /** Consumer groups that can consume now, but could not without the broker. */
   readonly groupsStopped: number;
   /** Groups that the broker coordinates, which would need a new coordinator. */
   readonly groups: number;

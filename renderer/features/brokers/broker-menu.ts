@@ -1,4 +1,5 @@
-// Builds a broker's menu of process actions and quick faults. Unavailable actions are disabled and show the reason.
+// Builds a broker's menu, with actions such as stopping it or injecting a fault. Unavailable actions are disabled and
+// show the reason.
 
 import type { Component } from 'svelte';
 import ArrowRightFromLine from '@lucide/svelte/icons/arrow-right-from-line';

@@ -1,4 +1,5 @@
-// The most common faults in a broker's menu. The command line and drills support all fault types.
+// Builds the fault items of a broker's menu. The menu offers only the most common faults, whereas the command line and
+// drills support all types.
 
 import type { Component } from 'svelte';
 import CircleX from '@lucide/svelte/icons/circle-x';
@@ -39,7 +40,8 @@ export function buildFaultMenu(
   actions: ClusterActions,
   screen: ClusterUiState,
 ): readonly MenuItem[] {
-  // A fault can be added to a broker that is down. It takes effect when the broker starts.
+  // These items stay enabled while the broker is down, because a fault that is added now takes effect when the broker
+  // starts.
   const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',
     label,

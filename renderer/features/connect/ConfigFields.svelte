@@ -1,4 +1,4 @@
-<!-- The form of the connector editor, built from the plugin's definitions. -->
+<!-- The form fields of the connector editor, generated from the config definitions of the connector's plugin. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
   import type { ConfigField } from '../../../main/contract/connect-views.ts';

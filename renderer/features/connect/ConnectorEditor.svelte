@@ -35,8 +35,8 @@
   const draft = new ConnectorDraft(existing?.config ?? {});
   let stopped = $state(false);
   /**
-   * The error from the last attempt to save. It is shown beside the form, because the dialog has no room below the
-   * form.
+   * The error from the last attempt to save. It is shown under the JSON editor, because there is no room for it at the
+   * bottom of the dialog.
    */
   let refusal = $state.raw<ErrorResponse | null>(null);
   const plugins = new RequestState<readonly ConnectorPlugin[]>();
@@ -62,8 +62,8 @@
   const changeCount = $derived(Object.keys(draft.changes).length);
 
   /**
-   * The reason why the config cannot be saved yet. A failed validation request does not block saving, because Connect
-   * validates the config again when it is saved.
+   * The reason why the Save button is disabled, or null if it is enabled. The button stays enabled if the validation
+   * request itself failed, because Connect validates the config again on saving.
    */
   const obstacle = $derived.by(() => {
     if (draft.problem !== null) return `Correct the JSON: ${draft.problem}.`;

@@ -1,4 +1,7 @@
-<!-- The Overview tab of a connector: the cause of its state, links to its topics and group, and its tasks. -->
+<!--
+  The Overview tab of a connector. It shows why the connector is in its current state, links to its topics and consumer
+  group, and lists its tasks.
+-->
 <script lang="ts">
   import type { ConnectorDetails, ConnectorOrTaskView } from '../../../main/contract/connect-views.ts';
   import { getModel, getPage } from '../../state/context.ts';

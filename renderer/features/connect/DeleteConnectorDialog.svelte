@@ -1,4 +1,7 @@
-<!-- Confirms the deletion of a connector, and offers to remove its offsets, which would otherwise outlive it. -->
+<!--
+  Confirms the deletion of a connector. It also offers to remove the connector's offsets, because Connect keeps them by
+  default.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';

@@ -1,4 +1,7 @@
-<!-- Problems that affect all connectors: a failed poll, unhealthy workers, and workers of another Kafka cluster. -->
+<!--
+  Shows warnings that apply to all connectors: the last poll failed, a Connect worker is unhealthy, or the workers use
+  a different Kafka cluster.
+-->
 <script lang="ts">
   import type { ConnectOverview } from '../../../main/contract/connect-views.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';

@@ -15,8 +15,8 @@ export class ConnectorDraft {
   readonly #parsed = $derived(parseConnectorConfig(this.text));
   readonly problem = $derived('problem' in this.#parsed ? this.#parsed.problem : null);
   /**
-   * The parsed config, or null while the JSON is invalid. A password that the user has not changed still holds the mask
-   * placeholder instead of its real value.
+   * The parsed config, or null while the JSON is invalid. Passwords typed into the form have their real values here.
+   * Unchanged passwords are still masked.
    */
   readonly config = $derived.by((): ConnectorConfig | null => {
     if ('problem' in this.#parsed) return null;

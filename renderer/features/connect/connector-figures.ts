@@ -5,8 +5,8 @@ import type { ConnectOverview, ConnectorView } from '../../../main/contract/conn
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /**
- * Returns the cluster model, or null if the Connect workers report the id of a different Kafka cluster. In that case,
- * topics and groups with matching names in this cluster are unrelated to the connectors.
+ * Returns `model`, or null if the Connect workers report that they use a different Kafka cluster. This keeps the page
+ * from linking a connector to unrelated topics and groups that merely have the same names.
  */
 export function clusterModelIfUsedByWorkers(
   model: ClusterModel,

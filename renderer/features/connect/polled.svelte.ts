@@ -6,8 +6,8 @@ import { RequestState } from '../../state/loaded.svelte.ts';
 
 const intervalMs = { local: 2000, external: 5000, afterChange: 500 };
 /**
- * The number of polls that use the shorter interval after a change. Most changes take effect shortly after Connect
- * accepts them.
+ * After the user changes something, this many polls use the short `afterChange` interval. Connect applies most changes
+ * shortly after it accepts them.
  */
 const pollsAfterChange = 8;
 
