@@ -1,5 +1,5 @@
-// Tests how a user returns to messages seen earlier, against the fixture cluster: the topic picker, saved queries, the
-// restored last visit, and match highlighting.
+// Tests the Messages screen's browsing aids against a mock backend: the topic picker, saved queries, restoring the last
+// visit, and highlighting of matches.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -23,7 +23,7 @@ function produce(server: FixtureServer, value: string): void {
   server.cluster.request('messages.produce', { topic: 'payments', key: null, value: btoa(value) });
 }
 
-test('the topic picker searches by keyboard, renders only visible topics and lists favorites first @extended', async ({
+test('the topic picker can be searched by keyboard, virtualizes a long list, and shows favorites first @extended', async ({
   page,
   server,
 }) => {
@@ -51,7 +51,7 @@ test('the topic picker searches by keyboard, renders only visible topics and lis
   await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
 });
 
-test('the Messages link restores the last query, URL parameters override that query, and a filter from a link is never restored', async ({
+test('returning to the Messages screen restores the user’s last query, but not a filter that came from a link', async ({
   page,
   server,
 }) => {
@@ -78,7 +78,7 @@ test('the Messages link restores the last query, URL parameters override that qu
   await expect(expression).toHaveValue('');
 });
 
-test('saved and recent queries belong to their topic, and a deleted one can be restored @extended', async ({
+test('saved and recent queries are listed only for their own topic, and deleting a saved query can be undone @extended', async ({
   page,
   server,
 }) => {
@@ -109,7 +109,10 @@ test('saved and recent queries belong to their topic, and a deleted one can be r
   await expect(page.getByRole('menuitem')).toHaveText([/Save this query/]);
 });
 
-test('JSON is colored, matches are highlighted, and markup in a value stays text', async ({ page, server }) => {
+test('a JSON value gets syntax and search highlighting, and HTML inside it is shown as plain text', async ({
+  page,
+  server,
+}) => {
   const value = '{"n":1,"ok":true,"note":"<b>Needle</b>"}';
   produce(server, value);
   await page.goto(`${server.url}#/messages/payments?text=needle`);

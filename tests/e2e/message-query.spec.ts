@@ -6,7 +6,9 @@ import { TestCluster } from '../support/cluster.ts';
 import { countFrames } from '../support/count-frames.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 
-test('a live query keeps its rows and stays paused when the cluster updates or a row is selected', async ({ page }) => {
+test('the live message list does not restart its query when the cluster updates or a row is selected', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   try {

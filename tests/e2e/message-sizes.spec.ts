@@ -1,5 +1,5 @@
-// Produces, reads, exports, reproduces and copies messages of 10 bytes, 1 MB and 15 MB through the page on a real
-// cluster. Each result is compared with the original bytes.
+// Tests large messages (up to 15 MB) through the UI on a real cluster. Their bytes must stay intact when they are
+// produced, read, exported and copied. It also tests reading past deleted records.
 
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
@@ -25,7 +25,7 @@ async function downloaded(page: Page, button: Locator): Promise<string> {
   return download.path();
 }
 
-/** Exports the topic through the page and returns the hashes of all values in offset order. */
+/** Exports the topic through the UI and returns the hashes of all values in offset order. */
 async function exportedHashes(page: Page): Promise<string[]> {
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export messages' });
@@ -107,18 +107,22 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
   expect((await exportedHashes(page)).toSorted()).toEqual(messages.map(({ value }) => hashOf(value)).toSorted());
 });
 
-test('the list and an export continue past deleted records and report them', async ({ cluster, page }) => {
+test('the message list and an export skip records that were deleted in the meantime, and report the skipped offsets', async ({
+  cluster,
+  page,
+}) => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   await Promise.all([admin.connect(), producer.connect()]);
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'trimmed', numPartitions: 1 }] });
-  // Write one batch for each page of 200 messages, so that no fetched records remain buffered after the first page.
+  // Each batch fills exactly one page of the list (200 messages). The second page then needs a new fetch, because
+  // nothing is left over from the first.
   const messages = Array.from({ length: 200 }, () => ({ value: 'x'.repeat(2000) }));
   for (let batch = 0; batch < 8; batch++) await producer.send({ topic: 'trimmed', messages });
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/trimmed?from=oldest`);
   const next = page.getByRole('button', { name: 'Next 200' });
   await expect(next).toBeVisible();
-  // kafkajs deletes records only from a topic whose metadata it has loaded.
+  // Load the topic's metadata first, because kafkajs needs it to delete records.
   await admin.fetchTopicOffsets('trimmed');
   await admin.deleteTopicRecords({ topic: 'trimmed', partitions: [{ partition: 0, offset: '1500' }] });
   await Promise.all([admin.disconnect(), producer.disconnect()]);

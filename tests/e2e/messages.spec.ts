@@ -1,5 +1,5 @@
-// Tests the Messages screen against the fixture cluster: importing, selecting, copying, comparing, exporting a range,
-// and user-defined schemas.
+// Tests the Messages screen against a mock backend: importing, selecting, copying, comparing, exporting, and
+// user-defined schemas.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -20,7 +20,10 @@ const test = base.extend<{ server: FixtureServer }>({
 
 const messages = (page: Page) => page.getByRole('grid', { name: /Messages of/ });
 
-test('an import writes the lines as previewed and shows the result of each line', async ({ page, server }) => {
+test('an import previews its lines, skips an invalid one, and shows the offset of each written record', async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}#/messages/payments`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into payments' });
@@ -99,7 +102,7 @@ test('compares selected messages and copies them to another topic @extended', as
     .getByRole('row')
     .filter({ has: page.getByRole('checkbox') });
   await rows.nth(0).getByRole('checkbox').check();
-  // Select the second message by keyboard: the arrow keys move and x selects.
+  // Select the second message by keyboard: the arrow keys move the cursor, and the X key selects a row.
   await messages(page).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
@@ -149,7 +152,7 @@ test('validates a pasted schema and decodes values with it @extended', async ({ 
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Save and use' }).click();
   await expect(page.getByLabel('Read values as')).toHaveValue('schema:order');
-  // The fixture's values are JSON, so the Avro schema does not match. The details must explain why.
+  // The topic's values are JSON, so decoding them with the Avro schema fails. The message details must explain why.
   await messages(page)
     .getByRole('row', { name: /customer-/ })
     .filter({ hasNotText: 'tombstone' })

@@ -1,5 +1,5 @@
-// Tests that opening the page is safe on a shared machine. `highwater app` passes the browser a file that only the user
-// can read, so no secret appears on the command line. The access token must not stay in the address bar.
+// Tests that `highwater app` opens the UI safely on a shared machine. It passes the browser a file that only the user
+// can read, so that no secret appears on the browser's command line. The access token must not stay in the address bar.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { cliPath, eventually, createTemporaryDirectory } from '../support/cluster.ts';
 
-test('the browser is authorized once through an owner-only file, and the token is never exposed', async ({
+test('the browser logs in through a private file that works only once, and the URL does not keep the access token', async ({
   page,
   browser,
 }) => {

@@ -1,4 +1,5 @@
-// Probes a user's program through the page, replays the failure, and saves it as a drill that reproduces it.
+// Tests the probe feature through the UI. A probe runs a user's program under injected faults until it breaks its
+// delivery guarantee. The test replays that failure, and saves it as a drill that reproduces it.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +9,7 @@ import { test } from '../support/ui-cluster.ts';
 
 const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
 
-test('a probe finds the fault that breaks a program, and the finding can be replayed and saved as a drill @extended', async ({
+test('probing a faulty program finds a failure, which can be replayed and saved as a drill @extended', async ({
   cluster,
   page,
 }, info) => {
@@ -39,7 +40,7 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
   await download.saveAs(drill);
   expect(readFileSync(drill, 'utf8')).toContain('commits-first');
 
-  // A probe finding links to a replay of the actions of the brokers and the probed program.
+  // Each failure in the report links to a replay of what the brokers and the program did.
   await page
     .getByRole('link', { name: /killed after/ })
     .first()
@@ -48,7 +49,7 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Killed after it');
   await expectAccessible(page, 'replay');
 
-  // The drill file contains a command, which is shown and runs only after confirmation.
+  // The saved drill runs the user's program. The UI must show the command and ask for confirmation first.
   await page.getByRole('link', { name: 'Drills', exact: true }).first().click();
   await page.locator('input[type=file]').setInputFiles(drill);
   await page.getByRole('button', { name: 'Run it' }).click();

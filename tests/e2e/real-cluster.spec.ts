@@ -1,5 +1,5 @@
-// Kills a partition leader through the page on real brokers, and follows the election, the ISR change and the recovery
-// without reloading. The page's data is cross-checked with kafkajs, an independent client.
+// Kills a partition leader through the UI on real brokers. The UI must show the election, the ISR change and the
+// recovery without a reload. Its data is cross-checked with kafkajs, an independent client.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
@@ -32,7 +32,7 @@ const test = base.extend<object, { app: App }>({
 
 test.setTimeout(120_000);
 
-test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and restarting it restores the ISR', async ({
+test('the UI shows a new leader and a smaller ISR after the leader is killed, and the full ISR after its restart', async ({
   app,
   page,
 }) => {
@@ -74,7 +74,7 @@ test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and
   await admin.disconnect();
 });
 
-test('a topic created on the page is visible to clients, and a duplicate name shows Kafka’s error @extended', async ({
+test('a topic created in the UI is visible to clients, and a duplicate name shows Kafka’s error @extended', async ({
   app,
   page,
 }) => {
@@ -88,7 +88,7 @@ test('a topic created on the page is visible to clients, and a duplicate name sh
   await expect(dialog).toBeHidden();
   const admin = createKafkaJsClient(app.bootstrap).admin();
   await admin.connect();
-  // The broker that kafkajs queries may lag briefly behind the one that the page uses.
+  // Poll, because kafkajs may ask a broker that has not learned of the new topic yet.
   await expect.poll(() => admin.listTopics()).toContain('from-the-page');
   await admin.disconnect();
 

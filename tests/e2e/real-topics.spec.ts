@@ -1,5 +1,5 @@
-// Tests topics, configs, messages and segments on real brokers. The page's data is cross-checked with kafkajs, an
-// independent client.
+// Tests topics, configs, messages and segments through the UI on real brokers. The results are cross-checked with
+// kafkajs, an independent client.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
@@ -19,7 +19,7 @@ const test = base.extend<object, { cluster: TestCluster }>({
 
 test.setTimeout(150_000);
 
-test('a reassignment made on the page is visible to clients, and its throttle is removed afterwards', async ({
+test('a reassignment made in the UI is visible to clients, and its throttle is removed afterwards', async ({
   cluster,
   page,
 }) => {
@@ -45,7 +45,7 @@ test('a reassignment made on the page is visible to clients, and its throttle is
   };
   await expect.poll(told).toEqual({ replicas: [3, 2], isr: [2, 3] });
   await expect(dialog.getByRole('alert')).toHaveCount(0);
-  // The throttle is removed when the reassignment ends, even if no page is open.
+  // Leave the UI. The throttle must still be removed once the reassignment has ended.
   await page.goto('about:blank');
   const throttled = async () => {
     const { resources } = await admin.describeConfigs({
@@ -62,7 +62,7 @@ test('a reassignment made on the page is visible to clients, and its throttle is
   await admin.disconnect();
 });
 
-test('a topic, config and record created on the page are visible to clients, and the record is shown in its segment', async ({
+test('a topic, config and record created in the UI are visible to clients, and the segment view shows the record', async ({
   cluster,
   page,
 }) => {

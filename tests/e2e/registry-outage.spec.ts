@@ -70,7 +70,7 @@ async function produce(page: Page, value: string): Promise<void> {
   await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
 }
 
-test('reports what cannot be decoded or encoded during a registry outage, and recovers afterwards', async ({
+test('reports decoding and encoding failures during a schema registry outage, and recovers afterwards', async ({
   cluster,
   door,
   page,

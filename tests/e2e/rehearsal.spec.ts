@@ -1,5 +1,5 @@
-// Starts a rehearsal from the Health screen, on real brokers. A rehearsal reproduces a health finding of a read-only
-// external cluster on a local clone.
+// Tests rehearsals on real brokers. A rehearsal takes a risk that the Health screen reports for an external cluster,
+// and demonstrates it on a local clone of that cluster.
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
@@ -8,7 +8,7 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const rehearsalMs = 240_000;
 
-test('a health finding can be rehearsed without and with its fix, and a rehearsal can be cancelled @extended', async ({
+test('rehearsing a single-replica risk shows an outage without the fix and none with it, and can be cancelled @extended', async ({
   page,
 }) => {
   test.setTimeout(3 * rehearsalMs);

@@ -1,5 +1,5 @@
-// Tests the page against the fixture cluster: its content, keyboard handling and error states. The engine does not run
-// here. real-cluster.spec.ts covers real brokers.
+// Tests the UI against a mock backend: its content, keyboard handling and error states. No broker runs here. See
+// real-cluster.spec.ts for tests on real brokers.
 
 import { expect, test as base } from '@playwright/test';
 import type { FixtureScenario } from '../../renderer/dev/fixture-world.ts';
@@ -23,7 +23,7 @@ const test = base.extend<Fixtures>({
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(error.message));
     page.on('console', (message) => {
-      // The browser itself logs connection failures, and the page cannot suppress them.
+      // Ignore connection failures. The browser itself logs them, and the app cannot suppress that.
       const unreachable = /WebSocket|net::ERR_/.test(message.text());
       if (message.type() === 'error' && !unreachable) complaints.push(message.text());
     });
@@ -74,7 +74,7 @@ test('partition offsets update without a page reload', async ({ start, clusterPa
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('killing a leader from its menu shows the failure, the election and the recovery @extended', async ({
+test('killing a leader from the broker menu shows the failure, the election and the recovery @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -98,7 +98,7 @@ test('killing a leader from its menu shows the failure, the election and the rec
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
-test('freezing the active controller shows its successor, and the event links to its cause @extended', async ({
+test('freezing the active controller shows the new controller, whose event links to the election @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -153,7 +153,7 @@ test('the partition filter finds matches, reports when there are none, and clear
   await expect(clusterPage.partition('orders', 0)).toBeVisible();
 });
 
-test('a broker can be killed and its menus opened by keyboard alone', async ({ start, clusterPage }) => {
+test('killing a broker and opening broker menus work by keyboard alone', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.run('Kill broker 3');
   await expect(clusterPage.brokerHead(3)).toContainText('Killed');
@@ -238,7 +238,7 @@ test('the metrics of a busy cluster do not overflow their containers @extended',
     .locator('dd');
   await expect(latency).toHaveText(/^4\.2\s*s$/);
   expect(await latency.evaluate((figure) => figure.scrollWidth <= figure.clientWidth)).toBe(true);
-  // Numbers are never truncated. Text that does not fit is omitted entirely and shown in the tooltip.
+  // The broker's header must not cut off its numbers with an ellipsis. The tooltip shows the full text.
   const leads = clusterPage.brokerHead(1).getByText(/^leads/);
   await expect(leads).not.toHaveCSS('text-overflow', 'ellipsis');
   expect(await leads.evaluate((words) => words.scrollWidth <= words.clientWidth)).toBe(true);
@@ -251,7 +251,7 @@ test('the screen’s actions stay reachable in a narrow window @extended', async
   await page.setViewportSize({ width: 1000, height: 700 });
   await clusterPage.open((await start('healthy')).url);
   await expect(page.getByRole('button', { name: 'Create topic' })).toBeInViewport({ ratio: 1 });
-  // At half-screen width or 200 % zoom, the button is reached by scrolling horizontally.
+  // At this width (half a screen, or 200 % zoom) the button may be outside the viewport, but scrolling must reach it.
   await page.setViewportSize({ width: 640, height: 500 });
   await page.getByRole('button', { name: 'Create topic' }).click();
   await expect(clusterPage.dialog()).toBeVisible();
@@ -353,14 +353,18 @@ for (const [scenario, words] of [
   ['failed', 'port 19093 is taken'],
   ['silent', 'Loading the cluster'],
 ] as const) {
-  test(`the ${scenario} state is explained and has no axe violations`, async ({ start, clusterPage, page }) => {
+  test(`the Cluster screen explains the ${scenario} state and has no axe violations`, async ({
+    start,
+    clusterPage,
+    page,
+  }) => {
     await clusterPage.page.goto((await start(scenario)).url);
     await expect(page.getByRole('main')).toContainText(words);
     await expectAccessible(page, scenario, null);
   });
 }
 
-test('a small cluster opens in the diagram view, where a link can be cut and a broker killed by keyboard', async ({
+test('a small cluster opens as a diagram, in which the keyboard can cut a network link and kill a broker', async ({
   start,
   clusterPage,
 }) => {
@@ -380,7 +384,7 @@ test('a small cluster opens in the diagram view, where a link can be cut and a b
   await expect(clusterPage.brokerOnStage(2)).not.toContainText('Leader');
   await expectAccessible(page, 'stage');
 
-  // The workload chart is a canvas, so it must be redrawn with the grid color of the new theme.
+  // The workload chart is a canvas, which CSS cannot restyle. Check that it is redrawn with each theme's grid color.
   const hasGridColor = `(() => {
     const canvas = document.querySelector('[data-testid=workload-chart]');
     const color = getComputedStyle(document.documentElement).getPropertyValue('--line').trim();
@@ -393,8 +397,8 @@ test('a small cluster opens in the diagram view, where a link can be cut and a b
     await expect.poll(() => page.evaluate(hasGridColor)).toBe(true);
   }
 
-  // A URL with a partition filter but no `view` parameter, as older versions created, still opens the table. The table
-  // stays open after the filter is cleared.
+  // Older versions created URLs with a partition filter and no `view` parameter. Such a URL must open the table, which
+  // must stay open when the filter is cleared.
   await page.goto(`${url}#/cluster?filter=orders`);
   await page.getByRole('textbox', { name: 'Filter partitions' }).clear();
   await expect(page).toHaveURL(/#\/cluster$/);

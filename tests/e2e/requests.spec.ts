@@ -1,5 +1,5 @@
-// Tests the Requests screen on real brokers with a kafkajs producer: the client is listed, its requests are decoded,
-// and after a leader change the screen shows the error, how clients react to it, and the retry.
+// Tests the Requests screen on real brokers with a kafkajs producer. The screen must list the client and decode its
+// requests. After a leader change it must show the error and the client's retry.
 
 import { expect, test as base } from '@playwright/test';
 import { electLeadersApi } from '../../main/wire/protocol/messages/elect-leaders.ts';
@@ -66,7 +66,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   sender,
 }) => {
   void sender;
-  // Start with the pointer over the list. Hovering pauses the arrival of new rows, but the initial rows must still
+  // Open the screen with the pointer already over the list. Hovering freezes the list, but its first rows must still
   // appear.
   await page.mouse.move(640, 600);
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
@@ -89,8 +89,8 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await expect(details.getByRole('region', { name: /^Bytes of the answer/ })).toBeVisible();
   await expectAccessible(page);
 
-  // Kill the leader and restart it as a follower. A preferred election then moves leadership back while the producer is
-  // writing.
+  // Kill the leader and restart it as a follower. Then move leadership back with a preferred election, so that the
+  // producer gets NOT_LEADER_OR_FOLLOWER.
   const first = await leaderOf(cluster);
   await cluster.broker('kill', first);
   await expect.poll(() => leaderOf(cluster)).not.toBe(first);
@@ -133,12 +133,12 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('Paused: nothing is recorded')).toBeVisible();
   const count = await requests.getAttribute('aria-rowcount');
-  // Request the status a few times, so that the brokers handle more requests and heartbeats in the meantime.
+  // Let some time pass by requesting the cluster status. The brokers keep exchanging requests, but no row may be added.
   for (let round = 0; round < 3; round++) await cluster.status();
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
 
-test('a held request shows its effect on the sender, and can be released or dropped @extended', async ({
+test('holding back a Produce request explains the effect on the producer, and the request can be released or dropped @extended', async ({
   cluster,
   page,
   sender,
@@ -156,10 +156,11 @@ test('a held request shows its effect on the sender, and can be released or drop
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
   await expect(held).toContainText('The producer waits for request.timeout.ms');
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  // Check only this region: a hold ends by itself after 30 s, and axe can take that long on the live table.
+  // Check the accessibility of this region only. A held request is released automatically after 30 s, and checking the
+  // whole page can take that long.
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
-  // The outcome of the released request stays on screen and takes the keyboard focus.
+  // After the release, the panel stays open, shows the request's outcome and takes the keyboard focus.
   await expect(held).toContainText(/was released after .*parcel-service asked broker \d for Produce/);
   await expect(held).toBeFocused();
   await held.getByRole('button', { name: 'Close the held message' }).click();
@@ -167,8 +168,8 @@ test('a held request shows its effect on the sender, and can be released or drop
   const rows = requests.getByRole('row', { name: /Produce.*parcels-0/ });
   await rows.first().click();
 
-  // Hold the next request of the same kind from the details panel. Dropping it closes the connection, and the sender
-  // retries.
+  // Use the details panel to hold the next Produce request. Dropping that request closes the connection, and the
+  // producer retries.
   const details = page.getByRole('complementary', { name: 'Chosen request' });
   await details.getByRole('button', { name: 'Hold the next' }).click();
   await held.getByRole('button', { name: 'Drop' }).click();
@@ -194,8 +195,8 @@ test('the Requests screen compares how two clients react to the same fault @exte
   await comparison.getByRole('combobox', { name: 'since' }).selectOption({ index: 0 });
   for (const name of ['parcel-service', 'invoice-service']) {
     const steps = comparison.getByRole('list', { name: new RegExp(`^Steps of ${name}`) }).getByRole('listitem');
-    // Requests to the dead broker are not recorded. The visible steps are the metadata refresh and a successful
-    // Produce.
+    // The killed broker cannot record requests. The list therefore shows only the client's metadata refresh and its
+    // successful Produce to the new leader.
     await expect(steps.filter({ hasText: 'Metadata' }).first()).toBeVisible();
     await expect(steps.last()).toContainText(/Produce to broker \d.*ok/);
   }

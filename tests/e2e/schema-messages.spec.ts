@@ -1,4 +1,4 @@
-// Produces, reads, filters and exports Avro, Protobuf and JSON Schema messages through the page.
+// Produces, reads, filters and exports Avro, Protobuf and JSON Schema messages through the UI.
 
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
@@ -45,7 +45,10 @@ async function produce(dialog: Locator, value: string): Promise<void> {
   await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
 }
 
-/** Reads, filters and exports the produced messages. `kept` matches the expression and `other` does not. */
+/**
+ * Checks that the list shows the values `kept` and `other`. After filtering by `expression`, the list and an export
+ * must contain only `kept`.
+ */
 async function expectReadable(page: Page, expression: string, kept: string, other: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
   for (const text of [kept, other]) await expect(page.getByRole('row', { name: text })).toBeVisible();
@@ -80,8 +83,8 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
     await page.goto(`${ui}#/messages/orders`);
     const orders = await openProduce(page, 'orders');
     const value = orders.getByRole('textbox', { name: 'Value' });
-    // Wait for both "Insert example" buttons, one for the key and one for the value, because the value's schema may
-    // load later.
+    // Wait until the key and the value each have an "Insert example" button. The value's schema may load later than the
+    // key's.
     const examples = orders.getByRole('button', { name: 'Insert example' });
     await expect(examples).toHaveCount(2);
     await examples.last().click();

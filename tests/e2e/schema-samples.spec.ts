@@ -1,5 +1,5 @@
-// Tests producing with schemas that have references and with an unusable schema, and reading binary formats that have
-// no schema.
+// Tests producing with less common schemas: ones that reference other schemas, and one that cannot be used. It also
+// tests reading binary formats that need no schema.
 
 import { expect, test, type Locator } from '@playwright/test';
 import { readSchemaFixture } from '../support/schema-fixtures.ts';
@@ -10,7 +10,7 @@ import { registerSchema } from '../support/schema-registry.ts';
 const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
 const record = (name: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'id', type: 'string' }] });
 
-test('produces with schemas that have references, and asks before producing without a schema @extended', async ({
+test('produces with schemas that reference others, and asks for confirmation when the topic’s schema is unusable @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

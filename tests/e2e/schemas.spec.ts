@@ -1,5 +1,5 @@
-// Tests a local cluster's schema registry through the page: the compatibility check before registration, the
-// description of changes between versions, and decoding messages by their schema id.
+// Tests a local cluster's schema registry through the UI: checking compatibility, showing the changes between versions,
+// and decoding messages by their schema id.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';

@@ -14,7 +14,7 @@ const schemaWith = (...names: string[]) => ({
   references: [],
 });
 
-test('“Send to” masks records for another cluster, and Import asks for confirmation if a schema id means another schema there @extended', async ({
+test('copying to a cluster with conflicting schema ids masks fields and registers the schema, and importing asks first @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

@@ -1,5 +1,5 @@
-// Tests the topic, partition and message screens against the fixture cluster: their content, editing, Kafka's
-// validation errors, and accessibility with axe.
+// Tests the topic, partition and message screens against a mock backend: their content, editing, validation errors and
+// accessibility.
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -67,7 +67,10 @@ test('the topic list sorts, opens a topic by keyboard, and marks under-replicate
   ).toBeVisible();
 });
 
-test('a topic config can be validated while typing, overridden and reverted', async ({ page, open }) => {
+test('the config editor validates a value while typing, saves it as a topic override, and reverts it', async ({
+  page,
+  open,
+}) => {
   await open('#/topics/orders?tab=configs&config=min.insync.replicas');
   const grid = page.getByRole('grid', { name: 'Configs of orders' });
   await expect(page.getByRole('button', { name: /Overridden here 1/ })).toBeVisible();
@@ -193,10 +196,7 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await expect(topics.getByRole('row', { name: /^orders/ })).toHaveCount(0);
 });
 
-test('the compaction forecast, which scans the log, is not requested again when the cluster updates', async ({
-  page,
-  open,
-}) => {
+test('cluster updates do not repeat the expensive request for the compaction forecast', async ({ page, open }) => {
   let asked = 0;
   let deltas = 0;
   page.on('websocket', (socket) => {
@@ -254,7 +254,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   expect((await download).suggestedFilename()).toBe('orders.ndjson');
 });
 
-test('a live view follows the log, can be paused, and shows a message produced on the page @extended', async ({
+test('the live message list grows, can be paused, and shows a message produced in the UI @extended', async ({
   page,
   open,
 }) => {
@@ -280,7 +280,7 @@ test('a live view follows the log, can be paused, and shows a message produced o
   await expect(grid.getByRole('row', { name: /greeting/ })).toBeVisible();
 });
 
-test('a message produced on the page is listed immediately, and the Refresh button shows the number of new messages @extended', async ({
+test('a message produced in the UI is listed at once, and the Refresh button counts other new messages @extended', async ({
   page,
   open,
   server,
@@ -305,7 +305,7 @@ test('a message produced on the page is listed immediately, and the Refresh butt
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('Enter in the search box focuses the list, and so does ArrowDown when nothing has focus @extended', async ({
+test('focus moves to the list on Enter in the search box, and on ArrowDown when nothing is focused @extended', async ({
   page,
   open,
 }) => {
@@ -330,7 +330,7 @@ test('Enter in the search box focuses the list, and so does ArrowDown when nothi
   await expect(page.getByRole('heading', { name: 'billing' })).toBeVisible();
 });
 
-test('the comfortable density makes rows 8 pixels taller @extended', async ({ page, open }) => {
+test('the “comfortable rows” setting makes table rows 8 pixels taller @extended', async ({ page, open }) => {
   await open('#/topics');
   const row = page.getByRole('grid', { name: 'Topics' }).getByRole('row', { name: /orders/ });
   const compact = (await row.boundingBox())?.height ?? 0;
@@ -353,7 +353,7 @@ test('Escape closes the dialog first, then the details panel @extended', async (
   await expect(details).toBeHidden();
 });
 
-test('a scrolled live view keeps its rows in place while hundreds of messages arrive above them @extended', async ({
+test('the live message list keeps its scroll position while hundreds of messages arrive above it @extended', async ({
   page,
   open,
 }) => {
@@ -378,7 +378,8 @@ test('in the live view, a selected message stays visible until “Jump to newest
   page,
   open,
 }) => {
-  // The filter keeps the row count low enough that the selected row is not evicted.
+  // The live list drops its oldest rows when it grows too long. Use a filter, so that the selected row stays in the
+  // list.
   await open('#/messages/orders?from=live&text=customer-11');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });
   const rowCount = async () => Number(await grid.getAttribute('aria-rowcount'));
@@ -395,7 +396,7 @@ test('in the live view, a selected message stays visible until “Jump to newest
   await expect(grid.locator('[aria-rowindex="2"]')).toBeInViewport();
 });
 
-test('a search without matches shows how many older records it skipped, and can be extended further back', async ({
+test('a search without matches reports how many older records were not searched, and offers to search further back', async ({
   page,
   open,
 }) => {

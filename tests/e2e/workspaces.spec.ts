@@ -1,5 +1,5 @@
-// Tests managing clusters through the page on real brokers: creating, starting, producing with kafkajs, stopping,
-// duplicating with data, resetting and deleting. One cluster's data must never be shown for another.
+// Tests managing local clusters through the UI on real brokers: creating, starting, stopping, duplicating, resetting,
+// deleting, importing and exporting. One cluster's data must never be shown for another.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
@@ -108,7 +108,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   await expect(clusters.row('Orders dev copy')).toHaveCount(0);
 });
 
-test('imports and exports cluster settings, and starts a stopped cluster from one of its screens', async ({
+test('imports and exports a cluster’s settings, and starts the stopped cluster from its Topics screen', async ({
   url,
   page,
 }) => {

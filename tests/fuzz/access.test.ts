@@ -1,5 +1,5 @@
-// Runs the authorization guards on random requests and responses of every API version, with no ACLs and with partial
-// ones. The result must always be a valid response of that version.
+// Runs the broker's authorization checks on random requests and responses, in every version of each API that has such a
+// check. The user has either no ACLs or partial access. The result must be a valid response of that version.
 
 import { expect, it } from 'vitest';
 import { getApiAuthorizationMode, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';

@@ -1,4 +1,4 @@
-// Page object for the Cluster screen. It locates elements by role and name and keeps no state.
+// Page object for the Cluster screen.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 
@@ -15,7 +15,7 @@ export class ClusterPage {
     this.page = page;
   }
 
-  /** Opens the page on the partition table. */
+  /** Opens `url` and switches to the partition table. */
   async open(url: string): Promise<void> {
     // Always open an explicit route. Otherwise the app would restore the screen that an earlier test had open.
     await this.page.goto(url.includes('#') ? url : `${url}#/cluster`);
@@ -35,7 +35,10 @@ export class ClusterPage {
     return this.page.getByRole('region', { name: 'Stage' });
   }
 
-  /** The list item that describes a broker in the text alternative of the stage (the animated cluster diagram). */
+  /**
+   * The list item that describes a broker to screen readers. It belongs to the stage, which is the animated cluster
+   * diagram.
+   */
   brokerOnStage(brokerId: number): Locator {
     return this.stage()
       .getByRole('listitem')

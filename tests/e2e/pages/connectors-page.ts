@@ -1,4 +1,4 @@
-// Page object for the Connectors screen, used by the journey suite and by `npm run connect-campaign`.
+// Page object for the Connectors screen.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 

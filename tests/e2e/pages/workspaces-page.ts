@@ -1,4 +1,4 @@
-// Page object for the Clusters screen. It locates elements by role and name and keeps no state.
+// Page object for the Clusters screen.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 

@@ -1,6 +1,6 @@
-// Fuzzes the app's client for external clusters. A fake cluster first responds correctly, and then with schema-valid
-// nonsense, corrupted responses and random bytes. Calls may fail, but no node may crash, the event loop may not stall,
-// and no error may indicate a bug.
+// Fuzzes the client that the app uses for external clusters. A fake cluster lets it connect, and then sends random
+// field values, corrupted bytes and wrong frame lengths. Calls may fail, but the client must not crash, stall or throw
+// a programming error such as TypeError.
 
 import type { ClusterEndpoint, InputOf } from '../../../main/contract/contract.ts';
 import { encodeBase64 } from '../../../main/core/bytes.ts';
@@ -26,7 +26,7 @@ const clientNode = 1;
 const serverNode = 2;
 const port = 9092;
 const callCount = 60;
-/** The longest CPU time that a single event may take. */
+/** An event that takes more CPU time than this counts as a stall. */
 const stallMsMax = 1000;
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 
@@ -57,7 +57,7 @@ const read = {
 
 type EngineCall = { readonly [Name in ClusterEndpoint]: readonly [Name, InputOf<Name>] }[ClusterEndpoint];
 
-/** The engine calls that a user triggers by browsing a cluster and making changes. */
+/** The requests that the UI sends to the engine when a user browses or changes a cluster. */
 const engineCalls: readonly EngineCall[] = [
   ['cluster.snapshot', {}],
   ['topic.configs', { topic: 'orders' }],
@@ -133,7 +133,9 @@ const words: KnownFieldValues = {
 
 class CorruptingCluster {
   readonly #random: Random;
-  /** While true, no response is corrupted, so that the client can connect. */
+  /**
+   * While this is true, no bytes are corrupted and the discovery responses are correct, so that the client can connect.
+   */
   isHealthy = true;
   answers = 0;
   lastAnswers: string[] = [];
@@ -170,8 +172,8 @@ class CorruptingCluster {
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
     const { api } = header;
-    // Usually leave the cluster discovery responses intact, because the client sends no other requests until it has
-    // discovered the cluster.
+    // Usually answer ApiVersions, Metadata and FindCoordinator correctly. Otherwise the client would rarely get far
+    // enough to send other requests.
     const isDiscovery = discoveryApis.has(api.key) && random.below(40) > 0;
     const isRight = this.isHealthy || isDiscovery || random.below(4) === 0;
     const version = header.apiVersion;
@@ -180,7 +182,8 @@ class CorruptingCluster {
     begin.writeInt32BE(header.correlationId);
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
     const kind = isRight ? 9 : random.below(10);
-    // Usually keep the correlation id, because the client rejects a mismatched response without decoding it.
+    // Usually keep the first four bytes, the correlation id. The client rejects a response with a wrong id without
+    // decoding it.
     const response =
       kind > 5
         ? right
@@ -237,7 +240,8 @@ function correctResponse(api: Api, version: number): object | null {
 }
 
 async function run(random: Random): Promise<number> {
-  // Load zstd first: loading takes real time, which the virtual clock would not wait for.
+  // Load the compression codecs first. Loading takes real time, and the simulation's virtual clock would not wait for
+  // it.
   await prepareCompression();
   const cluster = new CorruptingCluster(random);
   const troubles: string[] = [];
@@ -281,7 +285,7 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Open the cluster, which needs correct discovery responses. The other responses are already random at this point.
+  // Connect before the corruption starts. The responses to requests other than discovery already have random values.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

@@ -1,5 +1,6 @@
 // Runs three brokers and corrupts the responses between them: replica fetches, controller requests, quorum traffic and
-// transaction markers. No broker may crash or stall, and the cluster must work again once the corruption stops.
+// transaction markers. No broker may crash or stall. Once the corruption stops, the cluster must be able to create a
+// topic.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
@@ -18,9 +19,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Returns false for a corruption that raises the high watermark in a Fetch response, which the fuzzer must skip. A
- * follower of the metadata log cannot detect such a corruption, because Kafka's protocol has no checksum for that
- * field. The follower would accept the value, and later exit rather than truncate records that it considers committed.
+ * Whether the fuzzer may apply this corruption. It must not raise the high watermark in a Fetch response, because no
+ * checksum protects that field. A follower of the metadata log would accept the value, and would later exit rather than
+ * truncate records that it considers committed.
  */
 function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;

@@ -1,6 +1,5 @@
-// Fuzzes the connection test used by `highwater doctor` and the app against a broker whose responses are corrupted,
-// with and without SASL. Every test must produce a report. All name lookups and connections stay inside the simulated
-// world.
+// Fuzzes the connection test of `highwater doctor` and the app, with and without SASL. The broker's responses are
+// corrupted, and the connection test must still produce a report. The network and name lookups are simulated.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';

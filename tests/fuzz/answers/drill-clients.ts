@@ -1,5 +1,5 @@
-// Fuzzes the drill clients against a broker whose responses are corrupted: producers, groups of both protocols,
-// transactional copiers and the final read-back. Their process must never crash or stall.
+// Fuzzes the Kafka clients that drills (scripted failure scenarios) use: producers, consumer groups, transactional
+// copiers and the final log reader. The broker's responses are corrupted, and the clients must never crash or stall.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
@@ -26,7 +26,8 @@ const readMs = 10_000;
 const presets: readonly PresetName[] = ['durable', 'kafka-defaults', 'fire-and-forget', 'no-retries'];
 
 async function run(random: Random): Promise<number> {
-  // Load zstd first: loading takes real time, which the virtual clock would not wait for.
+  // Load the compression codecs first. Loading takes real time, and the simulation's virtual clock would not wait for
+  // it.
   await prepareCompression();
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
@@ -82,8 +83,8 @@ async function run(random: Random): Promise<number> {
   };
 
   /**
-   * Runs `work` as an event of the simulated client node, so that an uncaught error crashes that node. A rejection
-   * counts as a finding only if it indicates a programming error.
+   * Runs `work` on the simulated client node and waits for it. It may fail, but a programming error or a timeout is
+   * reported as a finding.
    */
   const ask = async (what: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
     let isOver = false;
@@ -119,7 +120,7 @@ async function run(random: Random): Promise<number> {
       const deadlineMs = own.clock.monotonicMs() + readMs;
       await ask('reading back', () => readFinalLogs(client, own.clock, ['orders'], deadlineMs));
       await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
-      // A member may have stopped after a corrupted response, so add another.
+      // A corrupted response may have stopped a group member, so add a new one.
       own.clock.soon(() => void pickRandom(random, groups).addMember());
       corrupter.oneIn = Infinity;
       await world.runFor(500);

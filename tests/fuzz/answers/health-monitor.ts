@@ -3,7 +3,7 @@
 import { readProcessCpuMs, FuzzFinding } from '../fuzz-target.ts';
 import type { ResponseCorrupter } from './response-corrupter.ts';
 
-/** The longest CPU time that a single event may take. */
+/** An event that takes more CPU time than this counts as a stall. */
 const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
@@ -22,7 +22,7 @@ export class CrashAndStallMonitor {
     this.#troubles.push(`${what}: ${formatErrorWithStack(error)}`);
   }
 
-  /** Call this after each event of a simulated world, with the world's current time. */
+  /** Call this after each simulated event, with the current virtual time. It detects stalls and retry loops. */
   afterTurn(worldMs: number): void {
     this.#events++;
     if (worldMs - this.#secondFromMs >= 1000) [this.#secondFromMs, this.#events] = [worldMs, 0];

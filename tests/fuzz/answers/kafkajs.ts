@@ -1,5 +1,5 @@
-// Fuzzes kafkajs, as the demo workload uses it, against a simulated broker whose responses are corrupted. It runs in
-// real time over a private socket. Every connection goes to that socket, whatever address the metadata contains.
+// Fuzzes kafkajs, as the demo workload uses it, with corrupted responses from a simulated broker. kafkajs runs in real
+// time. All its connections go to one private Unix socket, whatever address the metadata contains.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -22,7 +22,7 @@ const runMs = 3000;
 const turnMs = 5;
 const restartMs = 20;
 
-/** kafkajs uses real timestamps, which the simulated broker's clock would reject as too far in the future. */
+/** Accept timestamps far in the future. kafkajs uses the real time, which is ahead of the simulated broker's clock. */
 const anyTime = { 'log.message.timestamp.after.max.ms': String(2 ** 50) };
 
 /** Relays bytes between a real socket and the simulated broker. */
@@ -58,7 +58,7 @@ async function run(random: Random): Promise<number> {
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, { ...singleBrokerSettings, ...anyTime });
-  // Rarely corrupt ApiVersions, because a client with wrong versions sends no further requests.
+  // Corrupt ApiVersions responses only rarely, because a client that gets wrong versions sends no further requests.
   corrupter.allowsCorruption = ({ api }) => api.key !== ApiKey.ApiVersions || random.below(20) === 0;
   await cluster.startAll();
   const directory = mkdtempSync(join(tmpdir(), 'highwater-fuzz-'));
@@ -99,7 +99,7 @@ async function run(random: Random): Promise<number> {
   try {
     await watch.over(async () => {
       let isOver = false;
-      /** Retries the workload's start whenever it fails. */
+      /** Keeps calling the workload's `start` until the run is over, so that a failed workload restarts. */
       const keepStarted = async (program: DemoWorkload): Promise<void> => {
         while (!isOver) {
           await program.start(1000).catch(() => undefined);

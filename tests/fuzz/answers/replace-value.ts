@@ -9,7 +9,10 @@ type Place = { readonly holder: Record<string, unknown>; readonly name: string }
 const boundaryValues = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.MAX_SAFE_INTEGER];
 const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', '../..'];
 
-/** Modifies `message` in place. The new value may be out of range, in which case encoding it throws. */
+/**
+ * Replaces one random value of `message` in place. The new value may be out of range for its field, in which case
+ * encoding the message throws.
+ */
 export function replaceRandomValue(message: unknown, random: Random): unknown {
   const places: Place[] = [];
   collect(message, places);
