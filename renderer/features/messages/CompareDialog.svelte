@@ -10,7 +10,7 @@
 
   type Props = {
     open: boolean;
-    /** Complete messages, not previews. */ messages: readonly [MessageView, MessageView];
+    /** The two messages, with their keys and values loaded in full. */ messages: readonly [MessageView, MessageView];
   };
   let { open = $bindable(), messages }: Props = $props();
 

@@ -16,7 +16,7 @@
 
   function choose(select: HTMLSelectElement): void {
     if (select.value !== newSchema) return onchoose(select.value);
-    // Restore the current selection. The schemas dialog sets the new decoder.
+    // "Schemas…" opens a dialog and is not a decoder, so keep the current decoder selected.
     select.value = decoder.id;
     onschemas();
   }

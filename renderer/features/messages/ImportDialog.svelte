@@ -47,7 +47,7 @@
   const canImport = $derived(
     found !== null && !job.isReading && !hasOpenQuestions && found.records > 0 && job.state.kind !== 'done',
   );
-  /** The preview rows. This stays the same array while only the counts change, so the rows are not rebuilt. */
+  /** The preview rows. Progress updates replace `found` but keep this array, so they do not rebuild the table. */
   const shown = $derived(found?.shown ?? []);
   const rows = $derived(job.refusedRecords.length === 0 ? shown : [...shown, ...job.refusedRecords]);
   const submit = $derived.by(() => {
@@ -55,7 +55,7 @@
     return found === null || found.records === 0 ? 'Import' : `Import ${formatCount(found.records)}`;
   });
 
-  /** Debounces parsing while the user types. */
+  /** The pause in typing after which the text is parsed. */
   const typingMs = 120;
   let typing: ReturnType<typeof setTimeout> | undefined;
   function type(value: string): void {
@@ -83,7 +83,8 @@
   }
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
-    // An error is provisional until the open questions are answered.
+    // The user's answers to the questions about the file's format may still resolve this error, so do not highlight it
+    // yet.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);

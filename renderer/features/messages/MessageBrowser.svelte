@@ -44,7 +44,7 @@
   const { cluster, router, schemas, notices, screen } = getPage();
   const model = getModel();
   const lastCount = 200;
-  /** The number of offsets that a search from the end covers at first. Each further search covers ten times as many. */
+  /** The number of newest offsets that a search covers at first. "Search further back" multiplies the range by ten. */
   const searchedFirst = 100_000;
   const queryDebounceMs = 250;
   const openedMs = Date.now();
@@ -56,13 +56,15 @@
     (['oldest', 'offset', 'time', 'live', 'latest'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
   const offset = $derived(Number(router.query('offset')) || 0);
-  /** The URL stores an absolute time, so links work across time zones. An empty value means an hour ago, not 1970. */
+  /** The start time. The URL stores it in UTC, so that links work across time zones. It defaults to one hour ago. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
   const back = $derived(Number(router.query('back')) || searchedFirst);
   const count = $derived(Math.min(messagesKeptMax, Number(router.query('count')) || lastCount));
   const partition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
   const text = $derived(router.query('text'));
-  /** A filter expression from a link runs only after the user confirms it. */
+  /**
+   * The filter expression from a link, while the user has not confirmed it. An unconfirmed expression is not applied.
+   */
   const linked = $derived(router.isChosen('where') ? '' : router.query('where'));
   const expression = $derived(linked === '' ? router.query('where') : '');
   const committed = $derived(begin === 'latest' || router.query('isolation') === 'committed');
@@ -112,19 +114,23 @@
     };
   });
   untrack(() => feed.recall(question));
-  /** Compare the query by value: restarting it drops live rows, ends a pause and restarts a search. */
+  /**
+   * The query as JSON, so that an equal query does not restart the read. A restart would drop live rows, end a pause
+   * and repeat a search.
+   */
   const serializedQuestion = $derived(JSON.stringify(question));
 
-  // The component is recreated for each topic.
+  // Reading `topic` once is enough, because the component is recreated for each topic.
   const work = untrack(() => unfinishedWorkOf(screen, topic));
-  /** The position at which the user left this list. A live view always returns to the newest messages. */
+  /**
+   * The scroll position saved when the user last left this list. A live view ignores it and shows the newest messages.
+   */
   const left = untrack(() => (begin !== 'live' && work.scrolled?.query === serializedQuestion ? work.scrolled : null));
   let lastSeen: MessageView | undefined;
   let place: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
-    // Save the scroll position under the feed's query. The URL cannot be used, because it already belongs to the next
-    // screen.
+    // Take the query from the feed and not from the URL, because the URL already points to the next screen.
     work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
   });
   $effect(() => {
@@ -151,14 +157,14 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of offsets written since the list was read. It is zero for a read_committed view that has reached its
-  // end, because the remaining offsets may belong to open transactions.
+  // The number of new offsets after the last one read. It is counted only while a live view is paused, or once a
+  // read_uncommitted view has reached its end. For read_committed, those offsets may belong to open transactions.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
     if (begin !== 'live') again += 1;
   }
-  /** When reading from the end of the topic, the number of older offsets that were not read. */
+  /** The number of older offsets that the "Newest" view did not read. It is 0 for other start positions. */
   const leftOut = $derived.by(() => {
     if (begin !== 'last') return 0;
     const starts = new Map(feed.bounds.map((one) => [one.partition, one.logStartOffset]));
@@ -177,8 +183,7 @@
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // Clear the selection when the topic or a decoder changes, because the selected messages belong to the previous
-    // topic or were decoded with the previous decoder.
+    // Clear the selection when the topic or a decoder changes, so that it holds no outdated messages.
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });
@@ -199,7 +204,10 @@
     draft = work.draft ?? emptyDraft(partition);
     produceOpen = true;
   }
-  /** Loads the full messages, since the list holds only previews. */
+  /**
+   * Loads messages in full, because the list truncates large ones. On failure, shows a notice and returns an empty
+   * list.
+   */
   async function whole(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
     try {
       return await Promise.all(
@@ -213,7 +221,7 @@
   async function produceAgain(message: MessageView): Promise<void> {
     const [read] = await whole([message]);
     if (read === undefined) return;
-    // If its schema cannot be loaded, a key or value is shown and produced again as its original bytes.
+    // Resolves a schema, or returns null on failure. The form then shows and sends the original bytes.
     const find = (part: KeyOrValue, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
     draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {

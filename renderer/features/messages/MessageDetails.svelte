@@ -34,14 +34,14 @@
 
   let tab = $state('value');
   let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
-  /** The maximum number of characters to render. */
+  /** The maximum number of characters to render. Copy and Save still include the whole text. */
   const textShownMax = 200_000;
   /**
    * The maximum number of JSON tokens to color, about a thousand lines. Coloring more would delay moving from one
    * message to the next.
    */
   const coloredTokensMax = 2_000;
-  /** A message larger than this many bytes is loaded only when the user requests it. */
+  /** A message whose key and value together exceed this many bytes is loaded only when the user clicks "Load all". */
   const loadedAtOnceMax = 1024 * 1024;
   const full = new RequestState<MessageView>();
   const shown = $derived(full.value ?? message);
@@ -54,7 +54,7 @@
   const bytes = $derived(part === null ? new Uint8Array() : decodeBase64(part));
   const cut = $derived(bytes.length < partBytes);
   const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
-  /** Control records are not decoded. */
+  /** Control records have no decoded text, so they are shown as hex. */
   const rawText = $derived(decoded?.text ?? encodeHex(bytes));
   /** Formatting is for display only. Copy and filters use the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');

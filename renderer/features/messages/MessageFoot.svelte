@@ -1,4 +1,6 @@
-<!-- The footer of the message list: counts, the range that was read, errors, and paging buttons. -->
+<!--
+  The footer of the message list. It shows message counts, the offset range that was read, errors and paging buttons.
+-->
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
@@ -10,13 +12,13 @@
     live: boolean;
     searching: boolean;
     waiting: number;
-    /** When showing the newest messages, the number of older offsets that are not shown. Otherwise null. */
+    /** The number of older offsets that the "Newest" view does not show. Null for other start positions. */
     older: number | null;
     onolder: (() => void) | undefined;
     onagain: () => void;
-    /** Extends the search to older offsets. Undefined if there are none. */
+    /** Extends the search to older offsets. If undefined, the "Search further back" button is hidden. */
     onfurther: (() => void) | undefined;
-    /** Scrolls back to the newest messages. Undefined if they are already in view. */
+    /** Scrolls a live view to the newest messages. If undefined, the "Jump to newest" button is hidden. */
     onnewest: (() => void) | undefined;
   };
   const { feed, live, searching, waiting, older, onolder, onagain, onfurther, onnewest }: Props = $props();
@@ -25,16 +27,19 @@
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
   /**
-   * The offset bounds for the summary. They exclude offsets written since the read, which the Refresh button counts.
+   * The partitions' offset ranges as they were at the time of the read. Newer offsets are counted on the Refresh button
+   * instead.
    */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;
     const ends = new Map(feed.positions.map(({ partition, offset }) => [partition, offset]));
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
-  /** There is nothing to summarize before the first response. */
+  /** True until the first records have been scanned. The footer then shows only "Reading…". */
   const isFirst = $derived(feed.loading && !live && feed.scanned === 0);
-  /** The read failed. The error is shown above, and counts from earlier reads would be misleading. */
+  /**
+   * True if the read failed and the list is empty. The footer then hides its counts, which may be from an earlier read.
+   */
   const isUnread = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.question?.from.kind === 'latest');
 </script>

@@ -11,9 +11,9 @@
     topic: string;
     begin: 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
     searching: boolean;
-    /** The number of records in the topic. */
+    /** The estimated number of records in the selected partitions (log end offset minus log start offset). */
     total: number;
-    /** The number of records before the searched range. */
+    /** The number of offsets that are older than the searched range. */
     leftOut: number;
     onfurther: () => void;
     onclear: () => void;
@@ -22,8 +22,8 @@
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
   /**
-   * Whether to offer a button that reads from the oldest offset. A search backwards from the log end does not get it,
-   * because that search either has reached the oldest records or has its own "Search further back" button.
+   * Whether to show the "From the oldest" button. A backward search does not need it, because it offers "Search further
+   * back" for as long as older offsets remain.
    */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const unsearchedText = $derived.by(() => {

@@ -73,8 +73,8 @@
     JSON.stringify([form.key.text, form.value.text, form.headers.map(({ key, value }) => [key, value.text])]),
   );
   /**
-   * The form's text when it was opened or last sent. If the current text differs, it is an unsent draft and is restored
-   * the next time the form opens.
+   * The form's texts when it was opened or last sent. Once the texts differ from this value, the form is kept as a
+   * draft.
    */
   let textsAtRest = '';
   $effect(() => {
@@ -84,7 +84,10 @@
   let subjects = $state.raw<readonly SubjectView[]>([]);
   /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry?: () => unknown } | null>(null);
-  /** `unknown` means that the registry did not respond, so the topic may have schemas. */
+  /**
+   * The state of the request for the registry's subjects. `unknown` means that it failed, so the topic may have
+   * schemas.
+   */
   let lookup = $state<'done' | 'running' | 'unknown'>('done');
   let chosePlain = $state({ key: false, value: false });
   const choices = $derived({
@@ -92,10 +95,7 @@
     value: candidateSubjects(topic, 'value', subjects),
   });
 
-  /**
-   * Lists which of `key` and `value` would be sent as plain text because that is the default, and not because the user
-   * chose plain text.
-   */
+  /** The parts (`key`, `value`) that would be sent as plain text although the user never chose that format. */
   const plainByDefault = $derived(
     (['key', 'value'] as const).filter((name) => {
       const { isNull, schema, encoder, given } = form[name];
@@ -108,8 +108,8 @@
   );
 
   /**
-   * Loads the subjects and preselects the topic's key and value schemas, except where the form already has a record's
-   * bytes or the user has chosen a format.
+   * Loads the registry's subjects and preselects `<topic>-key` and `<topic>-value`. A key or value is left alone if it
+   * came from an existing record or file, or if the user has already chosen its format.
    */
   async function findSchemas(): Promise<void> {
     schemaProblem = null;
@@ -140,8 +140,8 @@
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      // Do not clear `schemaProblem` during the initial lookup. Otherwise loading the value's schema would hide a
-      // failure to load the key's schema.
+      // Keep the error during the initial lookup, which loads two schemas. Otherwise a success for the value would hide
+      // a failure for the key.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);
@@ -182,7 +182,7 @@
 
   const isUnwritten = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
-  /** Returns why the key or value cannot be encoded, or null. Bytes that are sent unchanged need no check. */
+  /** Returns the error from encoding a key, value or header value, or null if there is none. */
   function problemOf(part: PartDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isUnwritten(part)) return null;
     try {
@@ -195,7 +195,9 @@
   const keyProblem = $derived(problemOf(form.key));
   const valueProblem = $derived(problemOf(form.value));
   const headerProblem = $derived(form.headers.map((header) => problemOf(header.value)).find((one) => one !== null));
-  /** The key's partition, computed as the engine and Java clients do. */
+  /**
+   * The partition that the key hashes to, computed as in the Java client. Null if the key is null or cannot be encoded.
+   */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isUnwritten(form.key)) return null;
     const { bytes } = encodePart(form.key);

@@ -23,7 +23,7 @@
     offset: number;
     timeMs: number;
     lastCount: number;
-    /** A filter expression from a link that the user has not confirmed yet. */
+    /** The filter expression from a link while it awaits the user's confirmation, or '' if there is none. */
     linked: string;
     committed: boolean;
     control: boolean;
@@ -34,7 +34,9 @@
   const { cluster, router, preferences } = getPage();
 
   const applied = $derived(router.query('where'));
-  /** The text in the input. It is reset when the applied expression changes, but not when another parameter does. */
+  /**
+   * The text in the filter expression field. Typing overwrites it, and a new `where` parameter in the URL resets it.
+   */
   let where = $derived(applied);
   let whereProblem = $state<string | null>(null);
   let isDestroyed = false;
@@ -51,7 +53,7 @@
     if (expression.trim() !== '') preferences.rememberFilter(expression.trim());
   }
 
-  /** Removes both filters, including an expression that was typed but not applied. */
+  /** Removes the search text and the filter expression, including one that was typed but not applied. */
   export function clear(): void {
     where = '';
     whereProblem = null;
@@ -127,7 +129,9 @@
     </datalist>
   </form>
   {@render children()}
-  <!-- The "Latest per key" view reads only committed data records, so these options do not apply to it. -->
+  <!--
+    The "Per key" view always reads committed data records only, so it has no menu for isolation and control records.
+  -->
   {#if begin !== 'latest'}<Menu
       heading="Isolation and control records"
       items={[
@@ -165,7 +169,7 @@
   form {
     display: flex;
     flex: 1;
-    /* Fits the placeholder and the history button. In a narrower window, the toolbar wraps instead. */
+    /* Wide enough for the placeholder and the browser's drop-down arrow. In a narrower window, the toolbar wraps. */
     min-width: 184px;
   }
   .where {

@@ -1,5 +1,6 @@
 <!--
-  Reports gaps, throttles and records that could not be decoded. Reloads the list when a failed schema lookup succeeds.
+  Shows notices about a read: offset gaps, quota throttling, filter errors and records that could not be decoded. After
+  a failed schema lookup, it polls until the registry responds and then reloads the list.
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
@@ -16,8 +17,8 @@
   const obstacles = $derived(formatReadWarnings(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
-  // A message whose schema lookup failed. It is requested periodically to detect when the registry responds again. A
-  // live view does not poll, because reloading the list would drop its rows.
+  // A message whose schema lookup failed. It is requested again periodically, to detect when the registry is back. A
+  // live view is never polled, because reloading the list would drop its rows.
   const waiting = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
     if (waiting === undefined || feed.question === null) return;

@@ -1,5 +1,6 @@
 <!--
-  Asks for confirmation before a form writes records without a schema id to a topic that has, or may have, a schema.
+  Asks for confirmation before a form writes records that have no schema id to a topic with a registered schema. It
+  also asks if the registry cannot be checked.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -24,8 +25,8 @@
      */
     isChecking: boolean;
     /**
-     * The connection to the topic's cluster, if that is not the displayed cluster. It must not change while the
-     * component exists.
+     * The connection to the topic's cluster, or null for the displayed cluster. It must not change after the component
+     * is created.
      */
     other?: { readonly request: Bridge['request']; readonly hasRegistry: boolean } | null;
   };

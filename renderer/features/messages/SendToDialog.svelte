@@ -1,6 +1,6 @@
 <!--
-  Copies the selected messages to a topic of this or another cluster, optionally masked or with origin headers, for
-  example to replay a dead-letter queue.
+  Copies the selected messages to another topic, for example to replay a dead-letter queue. The topic may be in another
+  cluster. The user can mask fields, and add headers that record where each message came from.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -61,18 +61,18 @@
 
   const allTargets = $derived(other === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
   const targets = $derived(allTargets.filter((one) => !one.internal));
-  /** Empty until the user picks a topic, so that nothing is sent to a default by accident. */
+  /** The target topic. It has no default, so that nothing is sent to the wrong topic by accident. */
   let target = $state('');
   let samePartition = $state(false);
   let keepTime = $state(true);
   let keepPlace = $state(true);
   let running = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly ProducedRecord[]>([]);
-  /** The topic that `results` refer to. */
+  /** The target topic and cluster of the last send. */
   let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
   const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
   $effect(() => {
-    // Keep the results of a send that is still running when the dialog reopens.
+    // Clear the previous results when the dialog opens, unless a send is still running.
     if (open && untrack(() => running) === null) results = [];
   });
   const writtenOf = (some: readonly ProducedRecord[]): number => some.filter((result) => 'offset' in result).length;
@@ -103,7 +103,7 @@
 
   async function send(): Promise<void> {
     const controller = new AbortController();
-    // Take a snapshot, because the selection and topic can change while the send is in flight.
+    // Capture the list now, because the user can change the selection while the messages are being sent.
     const all = sendable;
     const portions = sendMessages(all, {
       source: cluster.bridge.request,

@@ -52,7 +52,7 @@ const file = async (format: ExportFormat, messages: readonly MessageView[], isDe
   return new Blob([before, ...part(messages), after]).text();
 };
 
-test('preserves digits, key order and repeated headers, and distinguishes null from empty', async () => {
+test('JSON and CSV exports keep numbers, key order, repeated headers and nulls exactly', async () => {
   const tombstone = { ...message, key: encoded(''), value: null, headers: [] };
   expect(await file('json', [message, tombstone])).toBe(
     `[
@@ -66,7 +66,7 @@ test('preserves digits, key order and repeated headers, and distinguishes null f
   );
 });
 
-test('the raw format writes only value bytes, while JSON and CSV add the decoded form', async () => {
+test('a raw export has only the values, while JSON and CSV exports also include decoded keys', async () => {
   expect(await file('raw', [message])).toBe('{"b":1.10,"a":1669859068457630241}\n');
   const long = { ...message, headers: [], key: encodeBase64(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
   const asLong = withKey(long, { text: '42', kind: 'int64' });
@@ -76,7 +76,7 @@ test('the raw format writes only value bytes, while JSON and CSV add the decoded
   expect(await file('ndjson', [guessed])).toContain('"key":{"base64":"AAAAAAAAACo="}');
 });
 
-test('includes the decoded JSON of internal records, and writes out-of-range timestamps as numbers', async () => {
+test('an export includes the decoded key of an internal record, and writes an invalid date as a number', async () => {
   const internal = { key: '{"type":"OffsetCommit"}', value: null };
   const own = { ...message, internal, key: encoded('\0\u0001billing'), value: null, timestamp: 8.64e15 + 1 };
   const line = JSON.parse(await file('ndjson', [withKey(own, { text: internal.key })])) as Record<string, unknown>;

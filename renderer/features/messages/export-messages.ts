@@ -18,15 +18,20 @@ export const formatLabels: Readonly<Record<ExportFormat, string>> = {
 };
 
 export type ExportEncoder = {
-  /** The text before, between and after the chunks of a file that is written incrementally. */
+  /**
+   * The file is written in chunks. `before` starts the file, `between` separates two chunks, and `after` ends the file.
+   */
   readonly before: string;
   readonly between: string;
   readonly after: string;
-  /** Encodes one chunk of the file. The messages must be complete, not previews. */
+  /** Encodes one chunk of the file. The messages must be loaded in full, not truncated as in the message list. */
   part(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
 };
 
-/** Whether a CSV file needs columns for decoded keys and values. Its header is written before any record is read. */
+/**
+ * Whether a CSV export needs columns for decoded keys and values. This is decided from the topic and the decoders,
+ * because the header row is written before any record is read.
+ */
 export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
   const decodes = (choice: DecoderChoice): boolean => !isPlainDecoder(choice) || (hasRegistry && choice.id === 'auto');
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);

@@ -32,7 +32,7 @@ export type ExportProgress = {
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: readonly UndecodedCountByReason[];
-  /** The number of exported records whose decoded key or value is a guess. */
+  /** The number of exported records whose key or value was decoded with a guessed format. */
   readonly guessed: number;
   readonly obstacles: ReadWarnings;
 };
@@ -52,7 +52,10 @@ type ExportBatch = {
   readonly throttledMs: number;
 };
 
-/** The browser holds the file until it is saved, so the export stops at this size and reports that. */
+/**
+ * The export stops once its keys and values exceed this many bytes, because the browser holds the whole file until it
+ * is saved.
+ */
 export const exportBytesMax = 2 * 1024 * 1024 * 1024;
 /** Data is moved into Blobs of this size, which the browser can spill to disk. */
 const pieceBytes = 32 * 1024 * 1024;

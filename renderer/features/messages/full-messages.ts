@@ -1,4 +1,4 @@
-// Loads complete messages for the previews in a list, a few at a time.
+// Loads messages in full, a few at a time. The message list truncates large keys and values.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';

@@ -7,11 +7,14 @@ export type LineDiffResult = {
   /** The number of equal lines omitted at the start and at the end. */
   readonly before: number;
   readonly after: number;
-  /** False if the texts were not compared beyond the last of `lines`. */
+  /** False if the differing part exceeds `comparedLinesMax`, so that the rest of the texts was not compared. */
   readonly isWhole: boolean;
 };
 
-/** Limits the compared lines, because the LCS table grows quadratically. The common prefix and suffix do not count. */
+/**
+ * The maximum number of lines to compare, not counting equal lines at the start and end. The diff algorithm needs
+ * quadratic memory.
+ */
 export const comparedLinesMax = 1_000;
 /** The number of context lines around the differences. */
 const aroundMax = 100;

@@ -8,7 +8,8 @@ export function mergeMessagesInLogOrder(messages: readonly MessageView[]): reado
   return messages
     .toSorted((a, b) => a.offset - b.offset)
     .map((message) => {
-      // Producer clocks differ, so sort by the highest timestamp seen so far in the partition.
+      // Timestamps within a partition can decrease. Sorting by their running maximum keeps the partition in offset
+      // order.
       const atMs = Math.max(latest.get(message.partition) ?? -Infinity, Number(message.timestamp));
       latest.set(message.partition, atMs);
       return { message, atMs };

@@ -23,10 +23,7 @@ import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type FeedStart =
   | { readonly kind: 'oldest' }
-  /**
-   * Reads the newest `count` messages. `back` is the maximum number of offsets that a search scans backwards from the
-   * end.
-   */
+  /** Reads the newest `count` messages. A search scans at most `back` offsets, counted from the log end. */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
@@ -48,7 +45,7 @@ export type FeedQuery = {
   readonly decoders: DecoderChoices;
 };
 
-/** Beyond this many messages, a live view drops the oldest and shows how many it dropped. */
+/** The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. */
 export const messagesKeptMax = 5_000;
 const pageSize = 200;
 const scanMax = 20_000;
@@ -61,7 +58,7 @@ export class MessageFeed {
   messages = $state.raw<readonly MessageView[]>([]);
   bounds = $state.raw<readonly PartitionBounds[]>([]);
   positions = $state.raw<readonly PartitionOffset[]>([]);
-  /** The positions at which reading started. */
+  /** The lowest offset that was read in each partition. */
   started = $state.raw<readonly PartitionOffset[]>([]);
   refusal = $state.raw<ErrorResponse | null>(null);
   /** Partitions whose leaders did not respond. */
@@ -75,24 +72,22 @@ export class MessageFeed {
   undecoded = $state.raw<readonly UndecodedCountByReason[]>([]);
   /** Whether the user cancelled the read. */
   stopped = $state(false);
-  /** The number of matches that were read but are older than the requested newest messages. */
+  /** The number of matches that the "Newest" view read but does not show, because it already has enough newer ones. */
   older = $state(0);
   dropped = $state(0);
   loading = $state(false);
   atEnd = $state(false);
   paused = $state(false);
   /**
-   * The state of a scan for the latest value per key. `unfinished` is the number of partitions that were not scanned to
-   * the end.
+   * The progress of the "Per key" view's scan. `unfinished` counts the partitions that have not been read to their end.
    */
   latest = $state.raw(noLatestScan);
-  /** The current query. */
   question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
   readonly #responses: ResponseCache;
   #number = 0;
   #until: readonly PartitionOffset[] = [];
-  /** The final state of the last backward read, from which a search can be extended. */
+  /** The result of the last backward search, kept so that "Search further back" can continue from it. */
   #newestState: NewestMessagesState | null = null;
   /** Whether `messages` came from the cache. The first response replaces them. */
   #isFromCache = false;
@@ -114,8 +109,8 @@ export class MessageFeed {
   }
 
   /**
-   * Starts a query. If it is the previous search with a longer backward range, scanning resumes where that search
-   * ended. A forward read continues until it has loaded the `wanted` messages.
+   * Runs a query. A search that only extends the previous one further back continues where that one ended. A forward
+   * read keeps loading pages until it has passed the `wanted` offsets.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#number;
@@ -271,8 +266,8 @@ export class MessageFeed {
   }
 
   /**
-   * Reads further pages until the given offset has been read, so that a revisited list includes its selected message
-   * again.
+   * Reads further pages until it has passed the given offset. This restores the selection and scroll position when the
+   * user returns to the list.
    */
   async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
     const number = this.#number;
@@ -295,7 +290,7 @@ export class MessageFeed {
     if (!this.paused && this.question?.live) void this.#follow(++this.#number);
   }
 
-  /** Counts the offsets between the current read positions and `ends`. */
+  /** Returns the number of unread offsets up to `ends`, summed over all partitions. */
   behind(ends: ReadonlyMap<number, number>): number {
     return this.positions.reduce(
       (sum, one) => sum + Math.max(0, (ends.get(one.partition) ?? one.offset) - one.offset),
@@ -312,7 +307,9 @@ export class MessageFeed {
     }
   }
 
-  /** Starts following partitions that have a leader again, from their current end. */
+  /**
+   * Retries the partitions whose leaders did not respond. Those that respond now are followed from their current end.
+   */
   async #findAgain(number: number): Promise<void> {
     const { question } = this;
     if (question === null) return;
@@ -324,18 +321,23 @@ export class MessageFeed {
     this.unanswered = found.unanswered;
   }
 
-  /** Returns false if the request failed, or if a non-live read made no progress. */
+  /**
+   * Sends one read request and applies the response. Returns false if the request failed, or if a non-live read made no
+   * progress.
+   */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { question } = this;
     if (question === null) return false;
     const input = { ...readingOf(question, this.positions, this.#until), limit, waitMs };
     try {
-      // Cache only the first page of an unfiltered view, since that is the page a user sees on returning to the topic.
+      // Cache only the first page of an unfiltered view. That page is shown immediately when the user returns to the
+      // topic.
       const isFirst = this.positions === this.started && isPage(question);
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
-      // Discard a stale response, or one that arrives while paused. Resuming requests those records again.
+      // Discard the response if another read has started or the view is paused. Resuming requests the same records
+      // again.
       if (number !== this.#number || this.paused) return true;
       const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = response.positions;
@@ -380,7 +382,10 @@ function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
 const isPage = ({ live, from, text, expression }: FeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 
-/** Returns the record limit per request. A backward read needs every message of a range in order to pick the newest. */
+/**
+ * Returns the maximum number of records per request. A backward read uses the highest limit, because it must see all
+ * messages in its range to pick the newest.
+ */
 const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
 function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {

@@ -60,7 +60,7 @@ test('shows the cached messages until the new response arrives', async () => {
   expect(values(feed)).toEqual(['a', 'b', 'c']);
 });
 
-test('clears the previous messages when a search starts or a request fails', async () => {
+test('clears the listed messages when a search starts, and when a request fails', async () => {
   const { bridge, refuse } = topicOf(['a']);
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask(newest);

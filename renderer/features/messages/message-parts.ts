@@ -1,5 +1,5 @@
-// Formats a message's key, value and headers for display. Anything that writes, exports or copies bytes must start from
-// `messageToRecord` instead. Pure.
+// Formats a message's key, value and headers for display. The display text is lossy, so code that exports or produces a
+// message must use `messageToRecord` instead. Pure.
 
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
@@ -12,7 +12,10 @@ import { formatDateTime } from '../../text/date-time.ts';
 
 export type KeyOrValue = 'key' | 'value';
 
-/** Converts a message view to a record. The record is complete only if `message.isWhole`. */
+/**
+ * Converts a message from the list to a record with raw bytes. The bytes are truncated unless `message.isWhole` is
+ * true.
+ */
 export function messageToRecord(message: MessageView): RecordWithPosition {
   const bytes = (text: string | null) => (text === null ? null : decodeBase64(text));
   const { partition, offset, timestamp, timestampType } = message;
@@ -27,7 +30,7 @@ export function messageToRecord(message: MessageView): RecordWithPosition {
   };
 }
 
-/** Returns the display text, with ambiguous union branches labeled. */
+/** Returns the text to display. Union values that would be ambiguous are labeled with their type. */
 export function decodedDisplayText(decoded: DecodedView): string {
   return decoded.labeledText ?? decoded.text;
 }

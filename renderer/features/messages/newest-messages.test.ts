@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { readNewestMessages, type NewestMessagesState } from './newest-messages.ts';
 
-/** Reads a fake partition of `end` offsets, in which only the offsets in `left` survived compaction or filtering. */
+/**
+ * Runs `readNewestMessages` on a fake partition that ends at offset `end` and has records only at the offsets in
+ * `left`.
+ */
 async function newest(
   end: number,
   left: readonly number[],

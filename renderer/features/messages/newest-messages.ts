@@ -1,6 +1,6 @@
-// Finds the newest messages of a topic by reading ever longer ranges backwards, until it has enough messages or reaches
-// the log start or the search limit. One range is often not enough, because compaction, transactions and filters can
-// leave few records in many offsets.
+// Finds the newest messages of a topic by reading backwards in growing offset ranges. It stops when it has enough
+// messages, or reaches the log start or the search limit. One range is often not enough, because compaction,
+// transactions and filters can leave few records in it.
 
 import type {
   MessageOutputs,
@@ -28,7 +28,7 @@ export type NewestMessagesState = {
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
-  /** All offsets from these positions onwards have been scanned. */
+  /** The lowest scanned offset of each partition. All later offsets have been scanned too. */
   readonly started: readonly PartitionOffset[];
   readonly ends: readonly PartitionOffset[];
   readonly problems: Read['problems'];
@@ -39,7 +39,7 @@ export type NewestMessagesState = {
   readonly undecoded: Read['undecoded'];
   readonly obstacles: ReadWarnings;
   readonly isDone: boolean;
-  /** How many offsets back from the end have been scanned. */
+  /** The number of offsets scanned so far, counted back from the log end. */
   readonly back: number;
 };
 
@@ -112,8 +112,8 @@ export async function* readNewestMessages(
 }
 
 /**
- * Clamps the start positions to `until`. As the log grows, a position counted back from the log end can fall into the
- * range that was already scanned.
+ * Clamps each start position to `until`, where the already scanned range begins. Positions are counted back from the
+ * log end, so new writes can push them into that range.
  */
 function earlier(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): readonly PartitionOffset[] {
   const found = new Map(positions.map(({ partition, offset }) => [partition, offset]));

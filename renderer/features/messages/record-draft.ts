@@ -17,7 +17,10 @@ export type PartDraft = {
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */
   naming: SchemaIdLocation;
-  /** The original bytes and how they were first displayed. `text` is null if they are too large to edit. */
+  /**
+   * The original bytes of an existing record or file, and the text and format in which they were first shown. `text` is
+   * null if the bytes are too large to edit.
+   */
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
 
@@ -29,8 +32,8 @@ export type HeaderDraft = {
   key: string;
   value: PartDraft;
   /**
-   * Set if this header identifies the schema of the key or of the value. When the record is sent, the header is
-   * regenerated from that key or value.
+   * Set if this header carries the schema id of the key or of the value. Such a header is regenerated when the record
+   * is sent.
    */
   names?: 'key' | 'value';
 };
@@ -53,7 +56,7 @@ export function emptyDraft(partition: number | null): RecordDraft {
   return { key: emptyPart(true), value: emptyPart(false), headers: [], partition };
 }
 
-/** Creates a draft for producing a record again. The partition is chosen by key, not copied. */
+/** Creates a draft from an existing record. The record's partition is not copied. */
 export function draftFromRecord({ key, value, headers }: MessageRecord): RecordDraft {
   return {
     key: createPartDraftFromBytes(key, true),
@@ -103,14 +106,14 @@ export function isTooLargeToEdit(part: PartDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
 
-/** Encodes a key or value to bytes. Throws if its text is not valid for its encoder or schema. */
+/** Encodes a key or value to bytes. Throws if the text is invalid for the chosen format. */
 export function encodePartDraft(part: PartDraft): Uint8Array | null {
   return encodePart(part).bytes;
 }
 
 /**
- * Returns the bytes of a key or value and its schema header, if it uses one. If unedited, it keeps its original
- * payload.
+ * Encodes a key or value, and returns its bytes and its schema id header, if any. An unedited key or value keeps its
+ * original payload.
  */
 export function encodePart(part: PartDraft): EncodedPart {
   const { isNull, text, encoder, schema, message, naming, given } = part;

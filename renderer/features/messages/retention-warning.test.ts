@@ -20,7 +20,7 @@ test('warns only about timestamps that are past the retention of this topic', ()
 });
 
 test.each([{ 'retention.ms': '-1' }, { 'cleanup.policy': 'compact' }, { 'message.timestamp.type': 'LogAppendTime' }])(
-  'does not warn with %o',
+  'does not warn about an old timestamp if the topic has the config %o',
   (overrides) => {
     expect(warningFor(0, overrides)).toBeNull();
   },

@@ -1,4 +1,4 @@
-// Decides whether records are older than a topic's retention before they are written. Pure.
+// Warns about records whose timestamps are already past the retention of the topic that they are written to. Pure.
 
 import { formatPeriod } from '../../text/format.ts';
 import { exceededRetentionMs } from '../../../main/contract/retention-configs.ts';

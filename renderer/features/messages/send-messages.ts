@@ -22,7 +22,7 @@ export type SendOptions = {
   readonly target: string;
   readonly samePartition: boolean;
   readonly sameTimestamp: boolean;
-  /** Adds the `original-*` headers. */
+  /** Whether to add `original-*` headers with each message's source topic, partition, offset and timestamp. */
   readonly origin: boolean;
   readonly masking: Masking | null;
   readonly registersSchemas: boolean;
@@ -33,8 +33,8 @@ type SizedMessagePosition = PartitionOffset & Pick<MessageView, 'keyBytes' | 'va
 const batchBytesMax = 4 * 1024 * 1024;
 
 /**
- * Sends the messages and yields one result for each. They are sent in small batches, so that progress is visible and
- * cancellation is prompt.
+ * Sends the messages in small batches and yields the results of each batch. Small batches keep progress visible and let
+ * the user cancel promptly.
  */
 export async function* sendMessages(
   messages: readonly SizedMessagePosition[],
@@ -75,8 +75,8 @@ function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionO
 }
 
 /**
- * Throws if a path to mask matches no field in any of the decoded messages. A misspelled path would otherwise let the
- * intended field through unmasked.
+ * Throws if a masking path matches no field in any of the messages. Without this check, a misspelled path would send
+ * the intended field unmasked.
  */
 async function requireMatchingPaths(
   batches: PartitionOffset[][],

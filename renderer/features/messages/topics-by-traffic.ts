@@ -1,4 +1,4 @@
-// Orders topics by how likely a user wants to read them. Pure.
+// Orders topics by traffic, so that the busiest ones are suggested first. Pure.
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';

@@ -3,7 +3,7 @@
 import { type UndecodedCountByReason, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';
 
-/** Returns a sentence, or an empty string if every record was decoded. */
+/** Describes how many records could not be decoded and why. Returns an empty string if there are none. */
 export function undecodedText(counts: readonly UndecodedCountByReason[]): string {
   if (counts.length === 0) return '';
   const reasons = counts.map(({ reason, count }) =>

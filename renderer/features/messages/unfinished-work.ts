@@ -1,5 +1,5 @@
-// The unsent message and scroll position of each topic. They are kept in memory for as long as the cluster's
-// page, and never stored, because keys, values and headers may contain secrets or production data.
+// Keeps each topic's unsent message and scroll position in memory while its cluster is displayed. They are never
+// written to disk, because keys, values and headers may contain secrets or production data.
 
 import type { PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import type { ClusterUiState } from '../../state/screen.svelte.ts';
@@ -9,7 +9,9 @@ import type { RecordDraft } from './record-draft.ts';
 type UnfinishedWork = {
   /** The record that was edited in the produce form but not sent. */
   draft: RecordDraft | null;
-  /** The scroll position, the query that it applies to, and the last message that must be read to restore it. */
+  /**
+   * The saved scroll position and the query that it belongs to. To restore it, the list must be read up to `lastShown`.
+   */
   scrolled: {
     readonly query: string;
     readonly place: TableScrollAnchor;

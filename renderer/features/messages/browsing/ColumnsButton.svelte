@@ -1,4 +1,4 @@
-<!-- A button and dialog that choose the fields shown as columns of a topic's message list. -->
+<!-- A button that opens a dialog for choosing which message fields are shown as table columns. -->
 <script lang="ts">
   import Columns from '@lucide/svelte/icons/columns-3';
   import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';

@@ -1,4 +1,6 @@
-<!-- The cell of a field column. It is empty if the message has no such field. -->
+<!--
+  A table cell that shows one field of a message, such as `value.customer.id`. It is empty if the field is missing.
+-->
 <script lang="ts">
   import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
   import ColoredText from '../../../ui/ColoredText.svelte';

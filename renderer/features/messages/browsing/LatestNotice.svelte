@@ -1,4 +1,6 @@
-<!-- States what the "Latest per key" view covers, and everything that makes it incomplete. -->
+<!--
+  The status line of the "Per key" view, which shows the latest value of each key. It warns when keys are missing.
+-->
 <script lang="ts">
   import { formatCount, plural } from '../../../text/format.ts';
   import { type MessageFeed, messagesKeptMax } from '../message-feed.svelte.ts';

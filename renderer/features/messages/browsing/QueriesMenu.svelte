@@ -27,7 +27,7 @@
   }
 
   function remove(entry: SavedQuery): void {
-    // Copy the topic, because the notice's Undo action can run after this component is destroyed.
+    // Capture `topic` in a local, because the user can click Undo after this component is destroyed.
     const owner = topic;
     memory.saveQuery(owner, entry.name, null);
     notices.done(`Deleted the query “${entry.name}”`, {

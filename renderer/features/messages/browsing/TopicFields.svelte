@@ -18,7 +18,7 @@
   async function openTopic(name: string): Promise<void> {
     router.go('messages', [name]);
     router.setQuery(memory.visitOf(name).query);
-    // The screen is recreated for the new topic, so move the focus to the new picker.
+    // Changing the topic recreates the screen. Wait for the new topic picker, then focus it.
     await tick();
     document.querySelector<HTMLElement>('[data-topic-picker]')?.focus();
   }

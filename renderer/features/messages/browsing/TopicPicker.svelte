@@ -24,7 +24,7 @@
   let active = $state(0);
   let scrollTop = $state(0);
   let list = $state<HTMLElement>();
-  /** A copy taken when the list opens, so that options do not move under the pointer. */
+  /** A snapshot of the topics, taken when the list opens, so that options do not move under the pointer. */
   let topics = $state.raw<typeof model.current.topics>([]);
   const found = $derived(
     searchTopics(topics, { text, favorites, current: topic, showInternal: preferences.showInternal }),

@@ -1,6 +1,5 @@
-// The state of the Messages screen that is stored with a cluster's preferences. Each item that the user saves
-// explicitly, such as a query, has its own entry and is never evicted. Topic visits are recorded automatically in a
-// single list of limited length.
+// Stores the Messages screen's saved queries, columns, favorite topics and last visits in a cluster's preferences.
+// Items that the user saves are never evicted. Visits are recorded automatically, so only the latest ones are kept.
 
 import * as v from 'valibot';
 import type { PreferenceStore } from '../../../state/preference-store.svelte.ts';
@@ -8,10 +7,7 @@ import type { Query } from '../../../state/route.ts';
 import { withRecentQuery } from './query-history.ts';
 
 const visitsMax = 30;
-/**
- * The maximum length of a query that is recorded with a visit. The limit is needed because a link can carry a query of
- * any length.
- */
+/** Queries longer than this (as JSON) are not remembered. A link can carry a query of any length. */
 const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
 const columnsPrefix = 'messages.columns:';
@@ -32,7 +28,7 @@ export class BrowsingPreferences {
     this.#store = store;
   }
 
-  /** The last visit of each topic, most recent first. */
+  /** The recently visited topics with their queries, most recent first. */
   get visits(): readonly TopicVisit[] {
     return this.#store.get(visitsEntry, visitsSchema, []);
   }
@@ -42,8 +38,8 @@ export class BrowsingPreferences {
   }
 
   /**
-   * Saves the topic's current query, which the next visit restores without confirmation. `query` must therefore not
-   * contain a filter expression that the user has not confirmed.
+   * Remembers the topic's current query. The next visit runs it without asking, so the caller must not pass a filter
+   * expression that came from a link and is still unconfirmed.
    */
   recordVisit(topic: string, query: Query): void {
     if (JSON.stringify(query).length > queryLengthMax) return;
@@ -84,7 +80,7 @@ export class BrowsingPreferences {
       });
   }
 
-  /** A null `query` deletes the saved query. */
+  /** Saves a query under `name`, or deletes it if `query` is null. */
   saveQuery(topic: string, name: string, query: Query | null): void {
     this.#store.set(savedPrefix(topic) + name, query);
   }

@@ -25,7 +25,7 @@ test('every suggested field path yields a value, and numbers keep all their digi
   expect(read(order, 'value.items[0].sku')).toBe('x');
 });
 
-test('a missing field is absent, but a field of a truncated value is unknown', () => {
+test('fieldValue returns "absent" for a missing field, and "unknown" if the message is truncated', () => {
   for (const path of ['value.constructor', 'value.items.length', 'key.id']) expect(read(order, path)).toBe('absent');
   expect(read(messageOf('{"id":1,"note":"cu', false), 'value.total')).toBe('unknown');
 });

@@ -56,7 +56,7 @@ export function fieldValue(message: MessageView, { part, steps }: FieldPath): Fi
   return { kind: 'text', text: (typeof node === 'string' ? node : printJson(node)).slice(0, textLengthMax) };
 }
 
-/** Returns the paths of the fields in a sample of the messages. An array counts as one field. */
+/** Returns the field paths found in the first messages of the list. Arrays are not expanded into their items. */
 export function suggestFields(messages: readonly MessageView[]): readonly string[] {
   const paths = new Set<string>();
   const visit = (path: string, node: Json | undefined, depth: number): void => {
@@ -75,7 +75,7 @@ export function suggestFields(messages: readonly MessageView[]): readonly string
 
 const stepText = (name: string): string => (namePattern.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
-/** Caches the parsed JSON of each key and value, so that it is parsed once even if several columns read it. */
+/** The parsed JSON of each key and value, cached because several columns may read the same one. */
 const trees = new WeakMap<DecodedView, Json | undefined>();
 
 function treeOf(decoded: DecodedView | null): Json | undefined {
@@ -86,7 +86,7 @@ function treeOf(decoded: DecodedView | null): Json | undefined {
 
 function parseTree(text: string): Json | undefined {
   try {
-    // Trimming also removes a byte-order mark.
+    // `trimStart` also removes a leading byte-order mark.
     return parseJson(text.trimStart());
   } catch (error) {
     if (error instanceof JsonProblem) return undefined;

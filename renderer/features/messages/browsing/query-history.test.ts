@@ -5,11 +5,11 @@ import { withRecentQuery } from './query-history.ts';
 const history = (...queries: Query[]) => queries.reduce(withRecentQuery, []);
 const typing = (...texts: string[]): Query[] => texts.map((text) => ({ text }));
 
-test('typing a search and deleting it again leaves one history entry', () => {
+test('typing and deleting a search text adds one history entry, not one per keystroke', () => {
   expect(history(...typing('e', 'eu', 'eur', 'eu', 'e', '', 'u', 'us'))).toEqual(typing('us', 'eur'));
 });
 
-test('repeating a filter moves it to the front of the history, with its new start position and no selected message', () => {
+test('running a filter again replaces its history entry and moves it to the front', () => {
   const where = 'offset > 3';
   expect(history({ where }, { text: 'a' }, { where, from: 'oldest', message: '0-4' })).toEqual([
     { where, from: 'oldest' },
@@ -17,6 +17,6 @@ test('repeating a filter moves it to the front of the history, with its new star
   ]);
 });
 
-test('the query history has a maximum length', () => {
+test('the query history keeps only the newest eight entries', () => {
   expect(history(...typing(...'abcdefghijk'))).toEqual(typing(...'kjihgfed'));
 });

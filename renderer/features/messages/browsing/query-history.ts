@@ -16,9 +16,11 @@ export function isSameQuery(one: Query, other: Query): boolean {
 }
 
 /**
- * Puts a query at the front of the recent queries, replacing any entry with the same filters. A query without filters
- * is not added. The search text changes at every keystroke, so a longer text replaces the entry that it extends, and
- * deleting characters adds no entry.
+ * Adds a query to the front of the history, replacing any entry with the same filters. A query without filters is
+ * ignored.
+ *
+ * Each keystroke in the search field produces a query. To keep one entry per search, "eur" replaces a preceding "eu",
+ * and "eu" is ignored after "eur".
  */
 export function withRecentQuery(recent: readonly Query[], query: Query): readonly Query[] {
   const { text = '', where = '' } = query;

@@ -8,11 +8,11 @@ const topics = ['eu.orders', 'orders-10', 'orders-2', 'Orders', 'us.orders', '__
 const search = (text: string) =>
   searchTopics(topics, { text, favorites: new Set(['us.orders']), current: 'Orders', showInternal: false });
 
-test('an exact match precedes favorites, prefixes and other matches', () => {
+test('searchTopics ranks an exact match first, then favorites, then prefix matches', () => {
   expect(search('orders')).toEqual(['Orders', 'us.orders', 'orders-2', 'orders-10', 'eu.orders']);
 });
 
-test('every word must occur, in any order', () => {
+test('a topic matches if it contains every search word, in any order', () => {
   expect(search(' ord EU ')).toEqual(['eu.orders']);
 });
 

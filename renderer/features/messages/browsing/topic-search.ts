@@ -13,7 +13,10 @@ export type TopicSearch = {
 
 /**
  * Returns the topics that contain every word of the search. An exact match comes first, then favorites, then names that
- * start with the search. Internal topics are hidden unless the search names them with "__".
+ * start with the search text.
+ *
+ * Internal topics are listed if `showInternal` is set or the search contains "__". The current topic and favorites are
+ * never hidden for being internal.
  */
 export function searchTopics(topics: readonly Topic[], search: TopicSearch): readonly string[] {
   const { favorites, current, showInternal } = search;

@@ -1,4 +1,7 @@
-<!-- Lets the user change the detected format of an import and the column for each part of the record. -->
+<!--
+  Lets the user override an import's detected format, and choose the columns that hold the key, value, headers,
+  partition and timestamp.
+-->
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';

@@ -1,4 +1,7 @@
-<!-- Asks about ambiguities in an import. Nothing is written until they are answered. -->
+<!--
+  Asks the user about an ambiguous import file, for example whether its first line names the columns. The import cannot
+  start until every question is answered.
+-->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { ScanResult } from '../../../../main/serde/import/import-job.ts';

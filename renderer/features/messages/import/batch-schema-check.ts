@@ -9,8 +9,8 @@ import { toRefusal } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
 
 /**
- * Creates a function that checks a batch's schema ids. That function resolves to the reason why the batch must not be
- * written, or to null.
+ * Returns a function that checks the schema ids in a batch. The function resolves to an error message, or to null if
+ * the batch may be written.
  */
 export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: ImportBatch) => Promise<string | null> {
   let check: SchemaIdCheck | null = null;

@@ -25,7 +25,7 @@ export type WriteOptions = {
   readonly rate: number;
 };
 
-/** `stopped` means cancelled by the user (`reason` is null) or ended by an error. */
+/** The state of an import's writes. In the `stopped` state, `reason` is the error, or null if the user cancelled. */
 export type WriteState =
   { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
 
@@ -33,30 +33,32 @@ export class FileImport {
   source = $state.raw<ImportSource | null>(null);
   choices = $state.raw<FileImportChoices>({});
   found = $state.raw<ScanResult | null>(null);
-  /** Whether the scan result in `found` is still incomplete or reflects earlier choices. */
+  /** True while the worker is scanning the file. Until it finishes, `found` is incomplete or outdated. */
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
   state = $state.raw<WriteState>({ kind: 'none' });
   /**
-   * The schema id problem that stopped the import, or null. If the user continues the import while this is set, schema
-   * ids are no longer checked.
+   * The schema id error that stopped the import, or null. Continuing after this error turns the schema id check off.
    */
   schemaProblem = $state.raw<string | null>(null);
   written = $state(0);
   refused = $state(0);
-  /** The number of records that may or may not have been written. */
+  /** The number of records whose write outcome is unknown, for example after a timeout. */
   unconfirmed = $state(0);
-  /** Produce results for the records in the table, by row index. */
+  /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, ProducedRecord>>(new Map());
-  /** Rejected records beyond the preview, which are appended to the table. */
+  /**
+   * Rejected records that were not part of the preview. They are appended to the table so that the user sees their
+   * errors.
+   */
   refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
 
   #worker: Worker | null = null;
   #job = 0;
   #controller: AbortController | null = null;
   #shown: ReadonlySet<number> = new Set();
-  /** The index to resume from: one past the last batch that completed. */
+  /** The index of the first record after the last completed batch. A stopped import resumes here. */
   #begin = 0;
   #portion: { resolve(portion: ImportBatch | null): void; reject(error: Error): void } | null = null;
 
@@ -68,7 +70,7 @@ export class FileImport {
     return this.state.kind === 'running';
   }
 
-  /** Sets a new source, or clears it with null. */
+  /** Starts scanning a new file or pasted text. Null clears the current one. */
   take(source: ImportSource | null): void {
     this.choices = {};
     this.#examine(source);
@@ -119,7 +121,7 @@ export class FileImport {
           this.state = { kind: 'stopped', reason: 'A schema id needs your confirmation.' };
           return;
         }
-        // Let the worker prepare the next batch while this one is written.
+        // Let the worker prepare the next batch while the current one is being written.
         nextBatch = this.#next({ kind: 'next', job });
         const outcome = await writeBatch(bridge, topic, portion, this.#shownOf(portion));
         const { refusal } = outcome;
@@ -152,7 +154,7 @@ export class FileImport {
     this.#portion?.resolve(null);
   }
 
-  /** Counts the batch's leading records that appear in the preview table. */
+  /** Returns how many records at the start of the batch are shown in the preview table. */
   #shownOf({ indexes }: ImportBatch): number {
     const first = indexes.findIndex((index) => !this.#shown.has(index));
     return first < 0 ? indexes.length : first;

@@ -31,13 +31,16 @@ export type ImportWorkerRequest =
 
 export type ImportWorkerResponse =
   | { readonly kind: 'found'; readonly job: number; readonly found: ScanResult }
-  /** Updates only the counts of the last `found` message. */
+  /** A progress update. It replaces the record counts of the last `found` message and keeps its preview. */
   | { readonly kind: 'counted'; readonly job: number; readonly counts: ScanCounts }
-  /** `portion` is null at the end of the file. */
+  /** The next batch to write. `portion` is null at the end of the file. */
   | { readonly kind: 'portion'; readonly job: number; readonly portion: ImportBatch | null }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 
-/** Throttles progress messages. A gigabyte is a thousand chunks, and a message for each would keep the page busy. */
+/**
+ * The minimum interval between progress messages. A 1 GB file has about a thousand chunks, and one message per chunk
+ * would keep the page busy.
+ */
 const countedEveryMs = 150;
 
 const post = (message: ImportWorkerResponse): void => postMessage(message);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeStopReason } from './write-batch.ts';
 
-test('the stop reason warns when continuing may write duplicates', () => {
+test('describeStopReason warns that Continue resends records whose outcome is unknown', () => {
   const gone = { code: 'LEADER_NOT_AVAILABLE', message: 'orders-0 has no leader; nothing was written' };
   expect(describeStopReason(gone, 5000)).toBe('LEADER_NOT_AVAILABLE: orders-0 has no leader; nothing was written');
   const open = { code: 'REQUEST_TIMED_OUT', message: 'they may have been written' };

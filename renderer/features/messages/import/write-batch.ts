@@ -8,12 +8,12 @@ import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/imp
 
 const recordsMax = 5000;
 const batchesPerSecond = 5;
-/** Keeps a batch small enough for the page to forward in a few milliseconds. */
+/** The maximum batch size. It is small enough for the page to forward a batch in a few milliseconds. */
 const bytesMax = 500_000;
 
 export type BatchOutcome = OutputOf<'messages.import'>;
 
-/** Errors for which the page received no response from the engine, so the outcome is unknown. */
+/** Error codes which mean that no response arrived, so the records may or may not have been written. */
 const noResponseCodes: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT']);
 
 /** Describes why the import stopped, and warns if continuing may write duplicates. */
@@ -41,7 +41,7 @@ export async function writeBatch(
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {
     const { code, message, advice } = toRefusal(error);
-    // Include the advice, which warns if the records may have been written.
+    // Append the error's advice, because it warns the user when the records may have been written.
     const words = advice === null ? message : `${message} ${advice}`;
     return { written: 0, refused: lines.length, unconfirmed: 0, told: [], refusal: { code, message: words } };
   }

@@ -1,4 +1,4 @@
-<!-- Chooses the fields to mask in a copy of a cluster's records, and previews the result. -->
+<!-- Lets the user choose the fields to mask when records are copied, and previews the result. -->
 <script lang="ts">
   import type { PartitionOffset } from '../../../../main/contract/endpoints/messages.ts';
   import { encodeHex } from '../../../../main/core/bytes.ts';
@@ -13,13 +13,16 @@
   import MaskPreview from './MaskPreview.svelte';
 
   type Props = {
-    /** The id of the workspace that has the topics. By default, it is the displayed one. */
+    /** The id of the cluster (workspace) that has the topics. It defaults to the displayed cluster. */
     workspace?: string | null;
     /** The topics that can be previewed. */
     topics: readonly string[];
     /** The partitions and offsets of the records to preview. By default, the topic's newest records are previewed. */
     places?: readonly PartitionOffset[] | null;
-    /** Receives null for no masking. While `isValid` is false, the form must not be submitted. */
+    /**
+     * Called with the masking settings, or with null for no masking. The form must not be submitted while `isValid` is
+     * false.
+     */
     onchange: (masking: Masking | null, isValid: boolean) => void;
   };
   const { workspace = null, topics, places = null, onchange }: Props = $props();
@@ -30,7 +33,10 @@
     { value: 'allExcept', label: 'Mask all except' },
   ] as const;
   let mode = $state<(typeof modes)[number]['value']>('none');
-  /** Each mode has its own text, because a list of fields to mask must never turn into a list of fields to keep. */
+  /**
+   * The field paths typed for each mode. They are kept apart, so that switching modes never turns fields to mask into
+   * fields to keep.
+   */
   const texts = $state({ only: '', allExcept: '' });
   let typedSecret = $state('');
   const randomSecret = encodeHex(crypto.getRandomValues(new Uint8Array(18)));

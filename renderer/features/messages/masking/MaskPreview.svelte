@@ -1,4 +1,7 @@
-<!-- Shows sample records before and after masking, the paths that match nothing, and fields that look personal. -->
+<!--
+  Shows sample records before and after masking. It also lists the paths that match no field, and unmasked fields that
+  may hold personal data.
+-->
 <script lang="ts">
   import type { MaskPreview, PreviewedRecord } from '../../../../main/contract/endpoints/copy.ts';
   import { copiedRecordsMax, type PartitionOffset } from '../../../../main/contract/endpoints/messages.ts';
@@ -36,8 +39,8 @@
     void preview.load(bridge.request('copy.previewMask', { topic, places: sample, rules }));
   }
   /**
-   * Compare the preview's inputs by value, so that props that are recreated with the same content do not trigger
-   * another request.
+   * A key for the preview's inputs. Props that are recreated with the same content give the same key, and so cause no
+   * new request.
    */
   const question = $derived(JSON.stringify([workspace, topic, places?.length, rules]));
   $effect(() => {

@@ -33,7 +33,7 @@
   const ownPrefix = 'own:';
   const another = 'another';
   const offered = $derived([...(subjects.usual === null ? [] : [subjects.usual]), ...subjects.others]);
-  /** The schema in use. For a message that is produced again, it may not be among this topic's subjects. */
+  /** The selected schema. It may be missing from `offered` when an existing message is produced again. */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(
     current === null ? part.encoder : `${isOwn(current.subject) ? ownPrefix : schemaPrefix}${current.subject}`,
@@ -41,7 +41,7 @@
   const isOffered = $derived(
     current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
   );
-  /** Whether `name` refers to a saved schema and not a registry subject. Saved schemas have version 0. */
+  /** Whether `name` is a schema saved in the app and not a registry subject. Saved schemas have version 0. */
   function isOwn(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);
   }
@@ -49,7 +49,7 @@
   function choose(select: HTMLSelectElement): void {
     const { value } = select;
     if (value === another || value.startsWith(schemaPrefix) || value.startsWith(ownPrefix)) {
-      // Keep showing the format in effect until the schema has loaded, since loading can fail.
+      // Keep showing the current format until the chosen schema has loaded, because loading can fail.
       select.value = chosen;
     }
     if (value === another) return onpaste();

@@ -1,6 +1,6 @@
 <!--
-  Edits a key or value for a schema, either as JSON next to a field list or as a form. Both modes edit the same text,
-  and an example value can be inserted.
+  Edits a key or value that has a schema, either as JSON or as a form. Both modes edit the same JSON text. The user can
+  also insert a generated example.
 -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';

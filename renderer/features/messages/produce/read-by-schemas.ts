@@ -1,5 +1,5 @@
-// Prepares a record for producing again by decoding its key and value to JSON with their schemas. An unedited key or
-// value keeps its original bytes.
+// Prepares an existing record for the produce form, by decoding its key and value to JSON with their schemas. An
+// unedited key or value keeps its original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
 import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/schema-reference.ts';
@@ -12,8 +12,8 @@ import { SchemaWriter } from './schema-writer.ts';
 type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
 
 /**
- * Decodes the draft's key and value to editable JSON. `own` holds the saved schemas that the user chose as decoders, if
- * any.
+ * Decodes the draft's key and value to editable JSON. `own` holds the saved schemas that the user selected in the
+ * message list, which are tried before a schema id in the payload is looked up.
  */
 export async function decodeRecordToDraft(
   draft: RecordDraft,
@@ -53,8 +53,8 @@ async function readPart(
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
-  // Prefer the saved schema that the user chose. Try to decode with and without a schema id prefix, since bytes that
-  // have no prefix can look as if they had one.
+  // Try the user's saved schema first, both with and without a schema id prefix. A plain payload can start with bytes
+  // that look like such a prefix.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
     const writer = await usable(load);
     const read = writer === null ? part : decodePartWithSchema(part, writer);

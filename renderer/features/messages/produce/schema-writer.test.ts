@@ -31,7 +31,7 @@ const proto: Schema = {
 };
 const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('hex');
 
-test('edits schema-encoded bytes as JSON and keeps them unchanged until edited', async () => {
+test('shows Avro bytes as JSON, and encodes them again only after an edit', async () => {
   const schema = await SchemaWriter.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
   const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), schema);
@@ -53,7 +53,7 @@ test('keeps the union branch of an edited record when another branch has the sam
   expect(hexOf(encodePartDraft(cancelled))).toBe('000000010202020c');
 });
 
-test('decodes a record with its schemas for producing it again', async () => {
+test('decodeRecordToDraft decodes a Protobuf value with the schema that its id refers to', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = { key: emptyPart(true), value: createPartDraftFromBytes(value, false), headers: [], partition: null };
   const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
@@ -83,8 +83,8 @@ const sent = (draft: RecordDraft): readonly string[] => {
   ];
 };
 
-test('edits a value with a schema header as JSON, and sends it unchanged until edited', async () => {
-  // Fields that are not in the schema are preserved too.
+test('a value whose schema id is in a header is encoded again only after an edit', async () => {
+  // The value includes a field that is not in the schema, which must be preserved too.
   const shown = await besideHeader('0a01787a0179', `${named}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });
   expect(JSON.parse(shown.value.text)).toMatchObject({ s: 'x' });
@@ -100,21 +100,21 @@ test('edits a value with a schema header as JSON, and sends it unchanged until e
   expect(sent(shown)).toEqual(['', 'trace 31']);
 });
 
-test('sends a value with an unknown schema and its header unchanged', async () => {
+test('a value whose schema header is unknown to the registry is sent unchanged, with that header', async () => {
   const unknown = `01${'ab'.repeat(16)}`;
   const shown = await besideHeader('0a0178', unknown);
   expect(shown.value.schema).toBeNull();
   expect(sent(shown)).toEqual(['0a0178', `__value_schema_id ${unknown}`, 'trace 31']);
 });
 
-test('treats a kafkajs message without message indexes as the first Protobuf type', async () => {
+test('decodes a Protobuf payload without message indexes, as kafkajs writes it, as the first message type', async () => {
   const bytes = bytesOf('00000001020805');
   const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), await SchemaWriter.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
   expect(encodePartDraft(part)).toBe(bytes);
 });
 
-test('a saved schema encodes new messages without a schema id, and decodes existing messages for editing', async () => {
+test('a saved schema adds no schema id to a message, but keeps an existing one', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadOwn(saved), message: 's.B' };
   expect(hexOf(encodePartDraft(typed))).toBe('0a0178');

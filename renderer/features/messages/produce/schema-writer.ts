@@ -1,4 +1,5 @@
-// Encodes the user's JSON with one schema. The encoding modules are loaded lazily, when the first schema is chosen.
+// Encodes JSON typed by the user with an Avro, Protobuf or JSON schema. The encoding modules are loaded lazily, when
+// the first schema is chosen.
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
@@ -83,7 +84,7 @@ export class SchemaWriter {
     const { kind, fields = [] } = this.schema;
     if (kind !== 'PROTOBUF') return fields;
     const chosen = message ?? this.messages[0] ?? '';
-    // Message names in `fields` omit the package.
+    // Find the message type by suffix, because the names in `fields` omit the Protobuf package.
     const [own = ''] = fields
       .flatMap(({ name, text }) => (text === 'message' && `.${chosen}`.endsWith(`.${name}`) ? [name] : []))
       .toSorted((a, b) => b.length - a.length);
@@ -93,14 +94,14 @@ export class SchemaWriter {
     );
   }
 
-  /** Encodes the JSON without framing. Throws if it does not match the schema. */
+  /** Encodes the JSON without a schema id prefix. Throws if the JSON does not match the schema. */
   payloadOf(json: string, message: string | null): Uint8Array<ArrayBuffer> {
     return this.#modules.writing.encodeJsonText(this.#writer.writing(message), json);
   }
 
   /**
-   * Adds the schema prefix or header as Confluent's serializers do. Falls back to the prefix if the registry provides
-   * no GUID.
+   * Adds the schema id as a payload prefix or as a header, as Confluent's serializers do. A header needs the schema's
+   * GUID, so the prefix is used if the registry provides none.
    */
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
     const { messageIndexes } = this.#writer.writing(message);
@@ -178,7 +179,6 @@ function placeIn(text: string, message: string): number {
   return Math.max(0, Math.min(at, text.length - 1));
 }
 
-/** An unseeded random source. */
 export const unseededRandom: RandomSource = {
   next: () => Math.random(),
   below: (limit) => Math.floor(Math.random() * limit),

@@ -10,7 +10,7 @@ const names = (topic: string, part: 'key' | 'value') => {
   return [usual?.subject ?? null, ...others.map(({ subject }) => subject)];
 };
 
-test('offers the topic’s own subject first, then subjects named after records', () => {
+test('candidateSubjects offers the topic’s own subject first, then subjects named after record types', () => {
   expect(names('orders', 'value')).toEqual(['orders-value', 'orders-shop.Order', 'shop.Order']);
   expect(names('orders', 'key')).toEqual(['orders-key', 'orders-shop.Order', 'shop.Order']);
   expect(names('payments', 'value')).toEqual([null, 'shop.Order', 'orders-shop.Order']);

@@ -6,7 +6,7 @@ import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts
 export type SubjectChoices = {
   /** The `<topic>-key` or `<topic>-value` subject, which most serializers use. */
   readonly usual: SubjectView | null;
-  /** Subjects named after a record, with or without a topic prefix. */
+  /** Subjects named after a record type, with or without a topic prefix. */
   readonly others: readonly SubjectView[];
 };
 

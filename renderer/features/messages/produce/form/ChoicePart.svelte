@@ -19,7 +19,10 @@
   const options = $derived(type.options());
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
-  /** While the value is null or unset, show the field for the first non-null type. Typing in it selects that type. */
+  /**
+   * The index of the union's first non-null type if it is a text or a number, and otherwise -1. Its input is shown
+   * while the value is null or unset, so that the user can start typing without choosing a type.
+   */
   const first = $derived.by(() => {
     const place = options.findIndex(({ kind }) => kind !== 'null');
     const kind = options[place]?.kind;
@@ -28,8 +31,8 @@
   const shown = $derived(options[index]?.kind === 'null' || index < 0 ? first : index);
   const option = $derived(options[shown]);
   /**
-   * A union value may be wrapped in an object named after its branch. The error path then starts with the branch name,
-   * which is removed here.
+   * The error path inside the chosen type. If the value is wrapped, as in `{"string": "x"}`, the path starts with the
+   * type name, which is removed here.
    */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;

@@ -1,4 +1,6 @@
-<!-- Renders the control for one part of a value, or its raw JSON if the value does not match the type. -->
+<!--
+  Renders the input for one field of a value. If the field does not match its type, its raw JSON is shown instead.
+-->
 <script lang="ts">
   import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
   import { initialFormValue, parseNumberInput } from '../../../../../main/serde/schemas/forms/form-type.ts';
@@ -20,7 +22,7 @@
   }: FormFieldProps & { readonly inner: NestedFieldSnippet } = $props();
   const isWrong = $derived(problem?.length === 0);
 
-  /** The value as editable text, or null if it has another type or a text field would alter it. */
+  /** The text for the input, or null if the value cannot be edited as text. */
   const typed = $derived.by((): string | null => {
     if (value === undefined) return '';
     if (type.kind === 'any') return printJson(value);
@@ -36,8 +38,8 @@
   }
 
   /**
-   * Wraps the typed text so that it is printed verbatim. While the text is invalid JSON, the key or value that contains
-   * it is invalid too.
+   * Wraps the typed text in a `JsonNumber`, which is printed verbatim. Invalid JSON thus reaches the schema validation
+   * unchanged.
    */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);

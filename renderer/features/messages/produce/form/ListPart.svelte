@@ -26,7 +26,7 @@
   };
   const { items, value, label, problem, onchange, inner }: Props = $props();
   const type = $derived(items());
-  /** Render long lists incrementally, because many fields are slow. */
+  /** The number of items to render. Long lists are revealed in steps, because rendering many inputs is slow. */
   let shownMax = $state(50);
   let list = $state<HTMLElement>();
 
@@ -36,7 +36,7 @@
     list?.children[index]?.querySelector<HTMLElement>('input, select, textarea, button')?.focus();
   }
 
-  /** Enter adds an item after the current one. */
+  /** In a list of simple values, Enter adds an item after the current one. */
   function takeKey(event: KeyboardEvent, index: number): void {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.defaultPrevented) return;
     if (needsWideLayout(type)) return;

@@ -1,4 +1,6 @@
-<!-- Edits the fields of a record in schema order, followed by any members that are not in the schema. -->
+<!--
+  Edits the fields of a record in schema order. Fields that are not in the schema are listed last and can be removed.
+-->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { type Json, type JsonObject, printJson } from '../../../../../main/serde/json/json-tree.ts';
@@ -29,7 +31,7 @@
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
-  /** Fields of the top-level record need no path prefix. */
+  /** Returns a field's label. It includes the parent's path, except for top-level fields. */
   const nameIn = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);
 </script>
 

@@ -22,7 +22,10 @@
   };
   let { text = $bindable(), type, label, height, problemIn }: Props = $props();
 
-  /** Holds the value while a free-form JSON field is incomplete and the full text cannot be parsed. */
+  /**
+   * The form's value while one of its JSON fields is invalid. `text` cannot be parsed then, so the form renders this
+   * value instead.
+   */
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
     if (unfinished?.text === text) return unfinished;
@@ -49,8 +52,8 @@
     fields[fields.indexOf(event.target) + 1]?.focus();
   }
 
-  // When the text is empty, fill it with the form's initial value if that is valid for the schema, so that the user can
-  // send it without editing anything.
+  // Fill an empty text with the form's initial value, so that the user can send it without editing. Skip this if the
+  // schema rejects that value.
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = initialFormValue(type);

@@ -1,5 +1,5 @@
-// The props of every form part. The form passes in a snippet for nested parts, so that part components need not import
-// each other.
+// The props that all field components of the value form share. Nested fields are rendered through a snippet, so that
+// the components do not import each other.
 
 import type { Snippet } from 'svelte';
 import type { Json } from '../../../../../main/serde/json/json-tree.ts';
@@ -14,10 +14,10 @@ export type FormFieldProps = {
   readonly label: string;
   /** Describes the effect of omitting the field, or null if it is required. */
   readonly absent: string | null;
-  /** The path of the validation error relative to this part, or null if the error is not inside it. */
+  /** The path from this field to the invalid value, or null if the validation error is elsewhere. */
   readonly problem: ValuePath | null;
   readonly onchange: (next: Json | undefined) => void;
 };
 
-/** Renders a nested part. */
+/** Renders a nested field. */
 export type NestedFieldSnippet = Snippet<[FormFieldProps]>;
