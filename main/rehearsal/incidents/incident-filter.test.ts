@@ -72,7 +72,7 @@ test('shows a killed broker as crashed', async () => {
   expect(told.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
-test('stops filtering a broker once it has been restarted', async () => {
+test("shows a broker's true state again after it has been restarted", async () => {
   const { control, view, incidentFilter, processes } = cluster();
   await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');

@@ -1,6 +1,6 @@
 // Filters the cluster view during an incident, so that screens and commands show only what an operator of a real
-// cluster would see. Everything that brokers report passes unchanged. Injected faults and signals, which only the
-// supervisor knows about, are hidden until `lift` is called.
+// cluster would see. Everything that brokers report passes unchanged. Injected faults and process signals such as
+// SIGKILL, which only Highwater's supervisor knows about, are hidden until `lift` is called.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
@@ -9,14 +9,15 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
-/** The kind of journal event that would reveal each hidden action on a broker process. */
+/** Maps each action on a broker process to the journal event that must be hidden to keep the action secret. */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class IncidentFilter {
   /** Returns the true process states from the supervisor. */
   readonly #processes: () => readonly Process[];
   /**
-   * The incident's faults. They are compared by identity, since the journal and the fault list hold the same objects.
+   * The incident's faults. The journal and the cluster's fault list hold the same objects, so set membership identifies
+   * them.
    */
   readonly #faults = new Set<Fault>();
   readonly #brokers = new Map<number, ProcessAction>();
@@ -90,7 +91,10 @@ export class IncidentFilter {
     return faults.filter(({ fault }) => !this.#faults.has(fault));
   }
 
-  /** Shows a secretly frozen broker as running without metrics, and a secretly killed or stopped one as crashed. */
+  /**
+   * Returns the broker as the user should see it. If the incident froze it, it appears as running but without metrics.
+   * If the incident killed or stopped it, it appears as crashed.
+   */
   broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
     const action = this.#brokers.get(broker.id);
     if (action === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...emptyMetrics };
@@ -142,9 +146,7 @@ const emptyMetrics = {
   messagesInPerSecond: 0,
 };
 
-/**
- * Removes the timeline marks that show that a client was frozen, because a real client could not log its own freeze.
- */
+/** Removes the "frozen" events from a client timeline, because a real client could not log that it is frozen. */
 export function removeFrozenMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

@@ -26,7 +26,7 @@ export type OnCallSessionOptions = {
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
-/** The maximum number of diagnoses and repairs that are kept. Further ones are ignored. */
+/** The maximum number of diagnoses, and also of repairs, per incident. Further requests are ignored. */
 const entriesMax = 100;
 
 export class OnCallSession {

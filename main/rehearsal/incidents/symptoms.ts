@@ -20,7 +20,10 @@ export class SymptomTracker {
     this.#lastMs = nowMs;
   }
 
-  /** Returns the start of the first symptom that lasted until `sinceMs` or later, or null. */
+  /**
+   * Returns the time at which the clients were first affected, or null if they were not. Symptoms that ended before
+   * `sinceMs` are ignored.
+   */
   feltSince(sinceMs: number): number | null {
     return this.#symptomsSince(sinceMs)[0]?.fromMs ?? null;
   }

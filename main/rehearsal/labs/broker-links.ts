@@ -1,5 +1,5 @@
-// Limits the bandwidth from brokers to their clients for the duration of a lab run. A laptop's brokers would otherwise
-// never saturate at a lab's rates. The limit is an ordinary fault, so it is listed with the others and can be healed.
+// Limits the bandwidth from brokers to their clients during a lab run. Without a limit, the lab's low traffic could
+// never saturate a broker. Each limit is injected as an ordinary fault, which the user can see and clear.
 
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { KeyLabBrokers } from '../../contract/lab-views.ts';
@@ -23,8 +23,8 @@ export class BrokerBandwidthLimiter {
   }
 
   /**
-   * Returns the broker's current bandwidth limit. It differs from the limit that the lab set if the user has cleared
-   * that fault or added another bandwidth fault.
+   * Returns the broker's effective bandwidth limit, or null if it has none. It is computed from the active faults,
+   * because the user may have cleared or added one.
    */
   limitOf(brokerId: number): number | null {
     return computeLinkCondition(this.#control.listFaults(), brokerId, 'clients').bytesPerSecond;

@@ -1,6 +1,5 @@
-// One run of the key-skew lab on a real cluster. It creates a topic and a group, sends a key stream to rate-limited
-// consumers, optionally through bandwidth-limited brokers, applies the user's fixes, samples twice per second and
-// finally removes everything.
+// One run of the key-skew lab on a real cluster. It creates a topic and a group, and sends records with skewed keys to
+// slow consumers. It samples the load twice per second while the user tries fixes, and removes everything at the end.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
@@ -33,11 +32,11 @@ const ratesMs = 2000;
 const readyMs = 20_000;
 /** A run ends automatically after this time. */
 const runMsMax = 600_000;
-/** A run of the lab ends this long after the group's lag has drained. */
+/** Once a fix by the user has drained the group's lag, the run ends after this delay. */
 const calmMs = 4000;
 /**
- * The consumers' session timeout. Their request timeout is a third of it, and must be long enough for a response to
- * cross a saturated link.
+ * The consumers' session timeout. Their request timeout is a third of this value, and a fetch response needs that much
+ * time on a saturated link.
  */
 const sessionTimeoutMs = 15_000;
 
@@ -245,7 +244,7 @@ export class KeyLabRun {
   }
 
   async #sample(): Promise<void> {
-    // The lab computes no verdict, so discard the client history.
+    // Clear the clients' event history so that it does not grow. Only drills use it.
     this.#history.length = 0;
     for (const { partition, nextOffset, owner } of this.#group.readings()) {
       const more = nextOffset - (this.#positions.get(partition) ?? 0);
@@ -283,8 +282,8 @@ export class KeyLabRun {
   }
 
   /**
-   * Saves the time at which the lag has drained after the last layout change. The lag counts as drained when it is
-   * below one second's worth of records.
+   * Saves how long the lag took to drain after the user's latest change. The lag counts as drained once it is at most
+   * one second's worth of records.
    */
   #noteDrained(atMs: number, lag: number): void {
     const { perSecond } = this.#options.setup;

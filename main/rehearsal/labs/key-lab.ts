@@ -10,7 +10,7 @@ type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}Keys` | 'labs.
 export class KeyLab {
   readonly #options: Omit<KeyLabRunOptions, 'setup'>;
   #run: KeyLabRun | null = null;
-  /** Null while no run is active. */
+  /** Resolves when the active run has ended. Null if no run is active. */
   #done: Promise<void> | null = null;
 
   constructor(options: Omit<KeyLabRunOptions, 'setup'>) {

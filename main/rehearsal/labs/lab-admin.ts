@@ -60,10 +60,7 @@ export async function removeGroup(
   }
 }
 
-/**
- * Checks the error code of a delete request. The `absent` code means that the resource does not exist, and counts as
- * success.
- */
+/** Throws unless a delete request succeeded. `absent` is the "not found" error code, which also counts as success. */
 function requireGone(errorCode: number | undefined, absent: number): void {
   if (errorCode !== absent) requireOk(errorCode);
 }

@@ -16,16 +16,16 @@ export type StreamProducerOptions = {
   readonly topic: string;
   readonly setup: KeyLabSetup;
   readonly layout: KeyLabLayout;
-  /** `offset` is null if the record failed. */
+  /** Called when a record is acknowledged or has failed. `offset` is null if it failed. */
   settled(partition: number, offset: number | null): void;
 };
 
 const tickMs = 10;
 const closeMs = 10_000;
 /**
- * The producer's batch.size when the brokers' bandwidth is limited. On a saturated link, produce responses queue behind
- * fetch responses. With the default batch size, five in-flight requests would then carry too few records, and the
- * backlog would build up in the producer instead of in the log.
+ * The producer's batch.size when the brokers' bandwidth is limited. Produce responses are slow on a saturated link, so
+ * the producer needs large batches to keep its rate. Otherwise the backlog would build up in the producer instead of
+ * showing as consumer lag.
  */
 const limitedLinkBatchSize = 65_536;
 

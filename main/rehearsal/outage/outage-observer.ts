@@ -28,8 +28,8 @@ export type ObserverOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /**
-   * The groups to probe. A coordinator rejects a commit from a non-member if the group has members. For such a group,
-   * the observer commits under another group id that hashes to the same partition of `__consumer_offsets`.
+   * The groups whose commits are tested. A coordinator rejects an outsider's commit for a group that has members. For
+   * such a group, the observer uses another group id with the same `__consumer_offsets` partition.
    */
   readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
 };
@@ -51,7 +51,10 @@ const offsetsTopic = '__consumer_offsets';
 const transactionsTopic = '__transaction_state';
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
 const quorumTimeoutMs = 10_000;
-/** The time limit for the cluster's reaction to an outage, and again for the probes to reach a stable result. */
+/**
+ * The time limit for each of the observer's waits, such as for brokers to be fenced or for the probe results to
+ * stabilize.
+ */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
 /** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
@@ -61,7 +64,7 @@ const confirmingRounds = 3;
  * connection at a time.
  */
 const connectionsMax = 64;
-/** These responses occur only during a failover, so they never count as a result. */
+/** Errors that occur only during a failover. A round of probes that contains one of them cannot confirm a failure. */
 const transientResponses: ReadonlySet<ProbeResponse> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'NOT_LEADER_OR_FOLLOWER',
@@ -70,7 +73,9 @@ const transientResponses: ReadonlySet<ProbeResponse> = new Set([
 
 const nameOf = ({ topic, partition }: Partition): string => `${topic}-${partition}`;
 
-/** Whether the observer can test writes to the topic. Only brokers write to `__share_group_state`. */
+/**
+ * Whether the observer can test writes to the topic. It cannot for `__share_group_state`, which only brokers write to.
+ */
 export function canProbeWrites(topic: string): boolean {
   return !isInternalTopic(topic) || topic === offsetsTopic || topic === transactionsTopic;
 }
@@ -132,8 +137,8 @@ export class OutageObserver {
     const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
     if (await isLost()) {
       const failures = await this.#probeUntilStable();
-      // Check the quorum again. On an overloaded machine, a controller may have been elected while the probes ran, and
-      // their results are then outdated.
+      // Check the quorum again. If a controller was elected while the probes ran, which can happen on an overloaded
+      // machine, their results are outdated and must be measured again.
       if (await isLost()) return { isQuorumLost: true, ...failures };
     }
     return { isQuorumLost: false, ...(await this.#probeUntilStable()) };
@@ -160,7 +165,7 @@ export class OutageObserver {
     return failures;
   }
 
-  /** Probes everything, or only what failed in the previous round. */
+  /** Runs one round of probes. If `previous` is given, only the partitions and groups that failed in it are probed. */
   async #probeAll(previous: Failures | null): Promise<Failures> {
     const { topics, groups } = this.#options;
     const partitions = topics
@@ -202,7 +207,10 @@ export class OutageObserver {
     return this.#options.topics.find(({ name }) => name === topic)?.partitions ?? 1;
   }
 
-  /** Clients cannot produce to an internal topic, so this makes the partition's coordinator write to it. */
+  /**
+   * Tests writes to a partition of an internal topic. Clients cannot produce to it directly, so this sends a request
+   * that makes the partition's coordinator write a record.
+   */
   #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeResponse> {
     const id = findCoordinatorKeyForPartition(partition, this.#partitionCount(topic));
     return topic === offsetsTopic ? probeCommit(client, id, offsetsTopic) : probeTransaction(client, id);
@@ -241,7 +249,10 @@ export class OutageObserver {
     return failures;
   }
 
-  /** Each use gets a new client, so that neither cached metadata nor a blocked connection affects the result. */
+  /**
+   * Calls `use` with a new client and closes it afterwards. A shared client could distort the result with cached
+   * metadata or a blocked connection.
+   */
   async #withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {
     this.#requireOpen();
     const { runtime, bootstrap } = this.#options;

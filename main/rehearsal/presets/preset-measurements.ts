@@ -67,7 +67,7 @@ export class PresetMeasurements {
     };
   }
 
-  /** Cancels the measurement after its current phase. A killed broker is restarted first. */
+  /** Cancels the measurement. If it has killed a broker, that broker is still restarted. */
   stop(): void {
     this.#waiting = [];
     this.#abort?.abort();
@@ -123,7 +123,7 @@ export class PresetMeasurements {
           ...how,
         });
       });
-      /** Runs `act` for each trial in order, unless the measurement is cancelled. */
+      /** Runs `act` for one preset after another and saves each result. Stops early if the measurement is cancelled. */
       const runSequentially = async (order: readonly PresetTrial[], act: (trial: PresetTrial) => Promise<void>) => {
         this.#waiting = order.map(({ preset }) => preset);
         for (const trial of order) {

@@ -37,7 +37,7 @@ export class TrialLoad {
   #sent = 0;
   /** The time of each partition's last acknowledgement. */
   readonly #lastAckMs: number[] = [];
-  /** Periods in which a partition acknowledged nothing. */
+  /** The periods longer than `gapFromMs` in which a partition acknowledged no record. */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
   private constructor(options: TrialLoadOptions, topic: string, notes: TrialRecorders) {
@@ -128,7 +128,10 @@ export class TrialLoad {
   }
 }
 
-/** Returns the remainder of a JSON order, padded so that the value has `recordBytes` and compresses realistically. */
+/**
+ * Returns the part of a synthetic JSON record that follows its id. It is padded with English words, so that the record
+ * has `recordBytes` bytes and compresses like real data.
+ */
 function orderFiller(recordBytes: number): string {
   const head = ',"customer":"customer-417","items":[{"sku":"HW-1042","quantity":2,"cents":1299}],"note":"';
   const missing = recordBytes - numberAt - numberDigits - 1 - head.length - 2;

@@ -22,7 +22,7 @@ export type ProgramTraits = {
    * command line and the program's output.
    */
   readonly hints: readonly string[];
-  /** Whether all results are outside Kafka, for example in a database. */
+  /** Whether the program writes all of its output outside Kafka, for example to a database. */
   readonly hasExternalSink: boolean;
   readonly usesShareGroup: boolean;
   /** Whether the program gets its records through the `send` command instead of a topic. */
@@ -31,7 +31,8 @@ export type ProgramTraits = {
 
 type Context = {
   /**
-   * The description of the trial that revealed the cause, or null if the cause was seen only in the run without faults.
+   * The fault that exposed the problem, such as `killed after it committed its offsets`. Null if the problem was seen
+   * without any fault.
    */
   readonly when: string | null;
   readonly traits: ProgramTraits;

@@ -32,19 +32,19 @@ const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
 const outcomeOf = (...attempts: ProgramTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
 
-test('a kill after a commit is attempted twice, and more often while it is unknown whether early commits lose records', () => {
+test('a kill after a commit is tried twice, or more often if the program is suspected of committing too early', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
 });
 
-test('a failed trial is repeated until it fails twice, unless an earlier trial already revealed the same cause', () => {
+test('a failed trial is repeated until it has failed twice, but not if its cause is already known', () => {
   expect(needsAnotherAttempt(killed, [losing, sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [losing, sound, losing], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);
 });
 
-test('a trial fails after one lost record, but only after two stalls', () => {
+test('one lost record fails a trial, whereas a stall must occur twice', () => {
   expect(outcomeOf(sound, losing, sound)).toBe('broken');
   expect(outcomeOf(stalled, sound, sound)).toBe('undecided');
   expect(outcomeOf(stalled, stalled)).toBe('broken');
@@ -58,7 +58,7 @@ test('a trial whose second instance did not start is undecided', () => {
   expect(outcomeOf({ ...sound, doubt: 'an instance exited' })).toBe('undecided');
 });
 
-test('a program with acks=1 does not pass just because no write was lost', () => {
+test('a trial that kills the leader is undecided, not passed, if a program with acks=1 lost nothing', () => {
   const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
   const producers = [{ acks: 1, isIdempotent: false }];
   expect(combineAttempts(moment, [sound], { ...context, producers }, 0).outcome).toBe('undecided');

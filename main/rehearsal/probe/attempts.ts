@@ -9,16 +9,19 @@ import { isDecisive } from './moments.ts';
 export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
-   * Whether the program's output differs from one input record to another, as with a filter. A single attempt may then
-   * hit a record that has no output and so cannot reveal a loss.
+   * Whether the number of output records varies between input records, as with a filter. More attempts are then needed,
+   * because a fault may hit a record that has no output to lose.
    */
   readonly hasSeveralPatterns: boolean;
   /**
-   * Whether the program commits offsets before it writes the results, and no trial has shown yet whether that loses
-   * records.
+   * True if the program was seen to commit offsets before writing its output, but no trial has lost a record because of
+   * that yet.
    */
   readonly isOrderOpen: boolean;
-  /** Whether the program commits on a timer. Such a commit covers an unprocessed record only by chance. */
+  /**
+   * Whether the program commits on a timer. A kill after such a commit loses a record only by chance, so more attempts
+   * may be needed.
+   */
   readonly commitsOnTimer: boolean;
   /** The causes of the trials that have already failed. */
   readonly knownCauses: ReadonlySet<string>;
@@ -30,8 +33,8 @@ const wordsMax = 240;
 const attemptsMax = 8;
 const raceAttempts = 3;
 /**
- * The first trial that reveals a cause is repeated until it has failed this many times, because the generated
- * regression drill is based on that trial. A stall must also occur this many times to count as a failure.
+ * How often a trial must fail before it is no longer repeated. Repeating it measures how reproducible a new bug is,
+ * which the generated regression drill needs. A stall counts as a failure only after this many occurrences.
  */
 const confirmingFailures = 2;
 
@@ -54,8 +57,8 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // If the program writes its results to Kafka, the probe can hold back those writes, which reliably shows whether the
-  // commit comes first. With a sink outside Kafka this is a race, so keep trying.
+  // Keep trying if the program may commit too early and writes its output outside Kafka. The probe cannot delay such
+  // writes as it can Produce requests, so a loss depends on lucky timing.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
@@ -114,8 +117,8 @@ function findDoubt(
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;
   if (attempts.some(({ stoodStill }) => stoodStill)) return 'the program stalled once, but not when this was repeated';
-  // The `unreplicated` trial runs only for a program with acks=0 or acks=1. Such a program can lose a write even if
-  // none was lost this time, so the trial cannot pass.
+  // This trial kills the leader before it has replicated a write. With acks=0 or acks=1, surviving that is luck, so the
+  // trial is undecided rather than passed.
   if (moment.disturbance === 'unreplicated' && context.producers.some(({ acks }) => acks !== -1)) {
     return 'the program does not use acks=all, but no write was lost';
   }

@@ -8,7 +8,7 @@ import { describeProbeTrial } from '../timeline/probe-words.ts';
 import { explainCause, type ProbeFailureCause, type ProgramTraits } from './advice.ts';
 
 export type ProbeEvidence = {
-  /** Whether the program, when run without faults, committed the offsets of records before their results existed. */
+  /** Whether the program committed input offsets before writing the corresponding output, in the run without faults. */
   readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];
   /** The settings with which the program writes its results. */
@@ -67,8 +67,8 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
 }
 
 /**
- * Returns one finding per cause, starting with the cause that failed the most trials. If `hasUnsafeOrder` is true, the
- * findings include that the program commits before it writes its results, even if no trial lost a record that way.
+ * Returns one finding per cause, sorted by the number of failed trials. `hasUnsafeOrder` means that the program commits
+ * before it writes its output. That is reported as a finding even if no trial lost a record.
  */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],

@@ -12,7 +12,10 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
-/** A generated drill repeats its trial until the probability of missing the bug is below this value. */
+/**
+ * A generated drill repeats its fault until the probability of missing the bug is below this value, but at most
+ * `triesMax` times.
+ */
 const missRate = 0.002;
 const triesMax = 40;
 
@@ -26,7 +29,8 @@ export function generateDrillForFirstFinding(
   if (finding === undefined) return null;
   const [first] = finding.moments;
   if (first !== undefined) return generateDrillForProbeTrial(report, plan, partitions, first);
-  // No trial lost a record, so the drill checks the order of the commits and the results instead.
+  // The finding has no failed trial to repeat: the program was only seen to commit before writing its output. Generate
+  // a drill that checks for such early commits.
   return formatDrill(plan, partitions, {
     title: finding.title,
     teaches: `${finding.title}.`,
@@ -76,8 +80,8 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
 }
 
 /**
- * Returns how many times the generated drill attempts a failed trial, based on the fraction of the probe's attempts
- * that failed.
+ * Returns the `tries` and `until` settings of the generated drill. The less often the trial failed in the probe, the
+ * more tries the drill gets.
  */
 function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};

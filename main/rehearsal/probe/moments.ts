@@ -8,7 +8,7 @@ import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } fro
  * bug in the program.
  */
 const decisive = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
-/** Routine requests that client libraries send continuously and retry transparently. */
+/** Routine APIs that client libraries call continuously and retry transparently. */
 const upkeep = [
   'Fetch',
   'ShareFetch',
@@ -45,8 +45,8 @@ const atWork: readonly Rank[] = [
 ];
 
 /**
- * The faults to inject at routine requests such as Fetch and Heartbeat. The list omits faults that would have the same
- * effect as a listed one.
+ * The faults to inject at the other requests of a running program, such as Fetch and Heartbeat. The list is short
+ * because most faults would have the same effect at these requests.
  */
 const atUpkeep: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
@@ -63,7 +63,7 @@ const atStart: readonly Rank[] = [
 const poison: ProbeMoment = { disturbance: 'poison', api: 'Fetch', when: 'after' };
 
 export type ProgramFeatures = {
-  /** The requests of the undisturbed program. */
+  /** The APIs that the program used in the run without faults. */
   readonly steps: readonly ApiUsageSummary[];
   readonly promise: DeliveryGuarantee;
   /** Whether the platform can freeze a process. */
@@ -102,8 +102,8 @@ export function isDecisive({ disturbance, api, when }: ProbeMoment, promise: Del
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;
-  // A lost Produce response makes the producer resend its batch. That matters only if the guarantee under test forbids
-  // duplicates.
+  // A lost Produce response makes the producer resend its batch. This trial is therefore required only if the guarantee
+  // forbids duplicates.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 
@@ -112,7 +112,8 @@ function applies({ disturbance, api }: ProbeMoment, { canFreeze, hasWeakAcks, pr
     case 'freeze':
       return canFreeze;
     case 'term':
-      // Platforms without SIGSTOP have no graceful SIGTERM either.
+      // `canFreeze` is false on platforms without POSIX signals, where SIGTERM does not allow a graceful shutdown
+      // either.
       return canFreeze && api !== 'TxnOffsetCommit';
     case 'refuse':
       return api === 'Produce';

@@ -174,7 +174,7 @@ export class ProbeHost {
     index: number | null,
   ): { readonly fileName: string; readonly text: string } {
     const { report, plan: saved, partitions } = this.#kept.read(probeId);
-    // A probe that an earlier version saved lacks the newer settings.
+    // Fill in defaults, because a plan saved by an earlier version lacks the newer settings.
     const plan = { ...createProgramPlan(saved.name, saved), ...saved };
     switch (form) {
       case 'html':

@@ -73,8 +73,8 @@ export class ProbeRun {
   #possibleMoments: readonly ProbeMoment[] = [];
   #left: readonly ProbeMoment[] = [];
   /**
-   * Whether the program was seen, after a crash, to finish records whose offsets it had already committed. A program
-   * that stores its input in an inbox table does this.
+   * Whether the program was seen to recover records after a crash even though it had already committed their offsets.
+   * For example, it may save its input in a database table before committing.
    */
   #recoversCommitted = false;
 
@@ -148,8 +148,8 @@ export class ProbeRun {
       if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
         throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
       }
-      // If the program commits before it writes its results, the verdict depends on whether that loses records. So the
-      // trial that tests this runs even if the user did not select it.
+      // If the program commits before it writes its output, the probe must find out whether that loses records. Run the
+      // trial for this even if the user did not select it.
       if (this.#left.length === 0 && this.#isOrderOpen) this.#left = this.#untriedOrderTest();
     }
   }
@@ -169,7 +169,7 @@ export class ProbeRun {
     return { attempts, result };
   }
 
-  /** The trial that best shows whether committing before writing the results loses a record. */
+  /** The trial that is most likely to lose a record if the program commits before it writes its output. */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
     return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
@@ -190,8 +190,8 @@ export class ProbeRun {
   }
 
   /**
-   * Returns why the probe is undecided if the program's committed offsets move backwards, or null. Such commits make a
-   * loss possible, but do not prove one.
+   * If the program's committed offsets move backwards, returns a reason for an undecided verdict. Such commits make a
+   * loss possible, but do not prove one. Returns null if there are none or they are harmless.
    */
   get #orderDoubt(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
@@ -213,7 +213,7 @@ export class ProbeRun {
     };
   }
 
-  /** The producer settings with which the program writes to the topics that hold its results. */
+  /** The producer settings that the program uses for its output topics. */
   get #producers(): readonly ProducerSettings[] {
     const { conversation, results } = this.#program;
     const topics = new Set([...results.copies.values()].flat().map(({ topic }) => topic));
@@ -224,7 +224,8 @@ export class ProbeRun {
     const { plan, promise, only } = this.#options;
     const { conversation } = this.#program;
     const context = this.#context;
-    // A result that arrived after its trial had ended shows that the record was delayed and not lost.
+    // Recount the trials that lost records. The missing output may have arrived since, in which case it was only
+    // delayed.
     const moments = this.#trials.map(({ attempts, result }) =>
       result.lost === 0
         ? result
@@ -237,8 +238,8 @@ export class ProbeRun {
       usesShareGroup: [...conversation.groups.values()].includes('share'),
       onlyProduces: plan.send !== null,
     };
-    // Report commits that precede their results only after the kill trial has run, because that trial may show that the
-    // program recovers such records.
+    // Report early commits only after a kill has tested them, because the program may turn out to recover such records
+    // after a restart.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#left, isAborted: this.#isAborted };
     const failure = error ?? whyNotDisturbed({ ...coverage, only, heard: this.#possibleMoments });
@@ -294,7 +295,10 @@ export class ProbeRun {
   }
 }
 
-/** Guesses the client library from the command if it did not identify itself to the broker. */
+/**
+ * Returns the client libraries that identified themselves to the brokers. If none did, guesses one from the program's
+ * command line.
+ */
 function clientsOf(named: readonly string[], command: readonly string[]): readonly string[] {
   if (named.length > 0) return named;
   const words = command.join(' ');

@@ -46,7 +46,7 @@ export class ProbeStore {
     this.#removeRunsBut(new Set(ids.slice(0, keptMax)));
   }
 
-  /** Newest first. Foreign or unreadable files are skipped and left untouched. */
+  /** Returns the summaries of the saved probes, newest first. Unreadable files are skipped but not deleted. */
   list(): readonly ProbeSummary[] {
     const unwritten = this.#unwritten === null ? [] : [this.#unwritten.probeId];
     return [...unwritten, ...this.#ids()].flatMap((probeId) => {

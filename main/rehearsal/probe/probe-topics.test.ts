@@ -13,8 +13,8 @@ import { createProgramPlan } from '../program/program-plan.ts';
 const address = { host: '127.0.0.1', port: 9092 };
 
 /**
- * Prepares a probe against a broker whose topic `orders` has two partitions. `answer` scripts ListOffsets for the
- * second.
+ * Runs `createProbeTopics` against a fake broker whose topic `orders` has two partitions. The callback provides the
+ * ListOffsets result for partition 1.
  */
 async function probed(answer: (atMs: number) => { readonly errorCode: number; readonly offset: number }) {
   const world = new SimulatedWorld({ seed: 1 });

@@ -19,7 +19,10 @@ const latest = -1;
 /** How long to retry ListOffsets, since a newly elected leader does not know its high watermark immediately. */
 const listOffsetsTimeoutMs = 5000;
 
-/** The schema registry is started later, if the program needs one. */
+/**
+ * Returns the cluster that a probe needs. It has no schema registry at first, because one is started later if the
+ * program needs it.
+ */
 export function probeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
   return { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false, port: port ?? undefined };
 }

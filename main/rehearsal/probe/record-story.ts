@@ -8,7 +8,10 @@ type StoryEvidence = {
   readonly records: ReadonlyMap<string, InputRecord>;
   /** Returns the wall-clock time of the first commit past a record, or null if none was observed. */
   readonly committedMs: (record: InputRecord) => number | null;
-  /** The wall-clock time of the kill, or else of the intercepted request. */
+  /**
+   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
+   * intercepted.
+   */
   readonly disturbedMs: number;
 };
 

@@ -61,8 +61,8 @@ function listSteps(story: LostRecordStory, moment: ProbeMoment): readonly StoryS
   if (disturbedAfterMs < 0 && committedAfterMs === null) return [fault, start, end];
   if (committedAfterMs === null) return [start, fault, end];
   const committed = step('Committed', 'the group will not read it again', committedAfterMs);
-  // If the offset was committed after the fault, omit the "Read" step, because the program may have skipped the record
-  // without reading it.
+  // Show a "Read" step only if the commit came before the fault. After the fault, the program may have committed past
+  // the record without reading it.
   if (disturbedAfterMs < 0) return [fault, start, committed, end];
   if (committedAfterMs > disturbedAfterMs) return [start, fault, committed, end];
   return [start, step('Read', 'by the program, before its commit', null), committed, fault, end];

@@ -20,7 +20,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
     /the program repeated none of its requests/,
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
-])('whyNotDisturbed handles %s', (_what, change, reason) => {
+])('whyNotDisturbed returns the right reason, or null, for %s', (_what, change, reason) => {
   const told = whyNotDisturbed({ ...nothing, ...change });
   if (reason === null) expect(told).toBeNull();
   else expect(told).toMatch(reason);
@@ -37,7 +37,7 @@ test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
   ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
-])('whyUndecided when %s', (_what, change, reason) => {
+])('whyUndecided returns the right reason, or null, when %s', (_what, change, reason) => {
   const gaps = { results: [passed], left: [], promise: 'at-least-once', isSelection: false, isAborted: false } as const;
   expect(whyUndecided({ ...gaps, ...change })).toEqual(reason === null ? null : expect.stringMatching(reason));
 });

@@ -28,14 +28,14 @@ export type ProbeEvidenceGaps = {
   readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
-  /** Whether the user selected the trials, in which case all of them must have run. */
+  /** Whether the user selected the trials with `--only`. If so, every selected trial must run for the probe to pass. */
   readonly isSelection: boolean;
   readonly isAborted: boolean;
 };
 
 /**
- * For a probe that found no violation, returns the reason why the program still cannot pass, such as a required trial
- * that did not run. Returns null if the program passes.
+ * Returns why a probe that found no violation is still inconclusive, for example because a required trial did not run.
+ * Returns null if its trials are sufficient for a pass.
  */
 export function whyUndecided({ results, left, promise, isSelection, isAborted }: ProbeEvidenceGaps): string | null {
   const decisive = results.filter(({ moment }) => isDecisive(moment, promise));
@@ -46,8 +46,8 @@ export function whyUndecided({ results, left, promise, isSelection, isAborted }:
   }
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
-    // A trial is undecided if, for example, a stall could not be repeated or a second instance did not start. That
-    // prevents a pass only if the trial is required or the user selected it.
+    // An inconclusive trial, such as one with a stall that did not recur, prevents a pass only if it is required or the
+    // user selected it.
     if (outcome === 'undecided') return isSelection || isDecisive(moment, promise);
     return outcome === 'not reached' && isDecisive(moment, promise);
   });

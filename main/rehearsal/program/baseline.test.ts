@@ -6,12 +6,12 @@ import { derivePatience } from './patience.ts';
 
 const one = ['invoices'];
 
-test('chooseControls selects records to resend only if the input records differ in their result counts', () => {
+test('chooseControls resends records only if the number of outputs varies between input records', () => {
   expect(chooseControls([record(1, one), record(2, one)])).toEqual([]);
   expect(chooseControls([record(1, one), record(2, [])])).toHaveLength(2);
 });
 
-test('learnPatterns recognizes a filter if resent copies of the records have the same result counts', () => {
+test('learnPatterns accepts a filtering program if resent records produce the same number of outputs again', () => {
   const learned = learnPatterns([
     record(1, one, { control: record(8, one) }),
     record(2, [], { control: record(9, []) }),
@@ -46,7 +46,7 @@ test.each([
   expect(findEarlyCommits(written, commits)).toEqual([]);
 });
 
-test('detects workers that commit independently from committed offsets that move backwards', () => {
+test('commitsOutOfOrder detects committed offsets that repeatedly move backwards', () => {
   const commits = (...offsets: number[]) => offsets.map((offset, index) => commit(index, offset));
   expect(commitsOutOfOrder(commits(2, 1, 4, 3))).toBe(true);
   expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
@@ -57,14 +57,14 @@ test('a slow program start extends every time limit that includes a restart', ()
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
-test('holds a write for longer than the interval of a program that commits on a timer', () => {
+test('a write is held for longer than the commit interval if the program commits on a timer', () => {
   const overtakeMs = (committedMs: number): number =>
     derivePatience(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
 });
 
-test('the feed never outruns a program that needs a second per record', () => {
+test('a program that needs a second per record gets a new record only after it has processed an earlier one', () => {
   const records = [1, 2].map((number) => ({ ...record(number, []), number }));
   const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
   const place = { topic: 'orders', partition: 0 };

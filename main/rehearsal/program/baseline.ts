@@ -10,24 +10,29 @@ export type ProgramTimes = {
   readonly startMs: number;
   /** The longest time from writing a record to its first result. */
   readonly handlingMs: number;
-  /** The typical time between the results of two records. */
+  /** The median time between the outputs of consecutive records. */
   readonly paceMs: number;
-  /** The longest time from a record's result to its commit. */
+  /** The longest time from writing a record's output to committing its offset. */
   readonly commitDelayMs: number;
 };
 
-/** A record whose result did not exist yet when the broker received the commit of its offset. */
+/** An input record whose offset the program committed before it had written the record's output. */
 export type EarlyCommit = { readonly id: string; readonly committedMs: number; readonly aheadMs: number };
 
 const controlsPerPattern = 4;
-/** Record timestamps are whole milliseconds, and request times are converted from another clock. */
+/**
+ * The tolerance for comparing a commit time with a record timestamp. Timestamps are rounded to milliseconds, and commit
+ * times are converted from another clock.
+ */
 const clockErrorMs = 2;
-/** One early commit may be a measuring error on a busy machine, so evidence requires this many separate commits. */
+/**
+ * The number of separate early commits that count as evidence. A single one may be a measuring error on a busy machine.
+ */
 const earlyCommitsMin = 2;
 
 /**
- * Chooses the input records to resend as control copies, which show whether the program's results are repeatable.
- * Returns a few records for each distinct combination of result counts, or none if all records had the same counts.
+ * Chooses input records to send again, in order to check that the program's output is repeatable. Records are grouped
+ * by their number of outputs per topic, and a few are taken from each group. Returns none if there is only one group.
  */
 export function chooseControls(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
@@ -38,9 +43,8 @@ export function chooseControls(records: readonly RecordEvidence[]): readonly Rec
 }
 
 /**
- * Returns the "patterns": the distinct combinations of result counts per topic that one input record can produce.
- * `irregularity` describes a record whose results were not repeatable, in which case a missing result does not prove a
- * loss.
+ * Learns how many outputs per topic an input record normally produces. Each distinct set of counts is one "pattern". If
+ * a resent record produced different output, `irregularity` describes it, and missing output then proves no loss.
  */
 export function learnPatterns(records: readonly RecordEvidence[]): {
   readonly patterns: readonly ResultCounts[];
@@ -52,8 +56,8 @@ export function learnPatterns(records: readonly RecordEvidence[]): {
       lacksResults(countByTopic(record.results), countByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
-  // Prefer the results of the resent control copies, because a rebalance at startup may have duplicated the results of
-  // the original records.
+  // Learn from the resent records if there are any. The output of the originals may have been duplicated by a rebalance
+  // at startup.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
   const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
@@ -82,9 +86,11 @@ export function measureTimes(
 }
 
 /**
- * Returns the records that were committed before their last result existed, or none if there are too few to be sure.
- * `absentUntilMs` is the latest time at which that result is known not to have existed. Commits in transactions are
- * ignored, because they take effect together with the results.
+ * Returns the input records whose offsets were committed before their output was complete. Returns none if there are
+ * too few such commits to rule out a measuring error. Transactional commits are ignored, because they take effect
+ * together with the output.
+ *
+ * `absentUntilMs` is the latest time at which a record's output is known to have been incomplete.
  */
 export function findEarlyCommits(
   records: readonly (Pick<RecordEvidence, 'id' | 'topic' | 'partition' | 'offset'> & { absentUntilMs: number })[],
@@ -100,15 +106,14 @@ export function findEarlyCommits(
 }
 
 /**
- * Whether the committed offsets repeatedly move backwards, which means that concurrent workers each commit their own
- * record when they finish it. Such a program can commit past an unfinished record, even if none of the observed commits
- * did.
+ * Whether the committed offsets repeatedly move backwards. This happens when concurrent workers each commit their own
+ * record, and such a program can commit past a record that is still being processed.
  */
 export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
   const latest = new Map<string, number>();
   let regressions = 0;
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
-    // A share group acknowledges single records, in any order.
+    // Skip share group acknowledgements, which may legitimately arrive in any order.
     if (firstOffset > 0) continue;
     const place = `${group} ${topic} ${partition}`;
     if (offset < (latest.get(place) ?? 0)) regressions += 1;

@@ -1,5 +1,5 @@
-// Reads from the group coordinators how far the program has committed. Unlike the request log, this is complete, and it
-// excludes commits that were rejected or that belong to an open transaction.
+// Fetches the program's committed offsets from the group coordinators. This is more reliable than the request log,
+// which may miss commits and includes those of open transactions.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';
@@ -21,7 +21,10 @@ export class CommittedPositions {
     this.#requests = requests;
   }
 
-  /** A group whose coordinator is unavailable keeps its previous offsets, so its records merely wait longer. */
+  /**
+   * Fetches the offsets of every group. If a coordinator is unavailable, that group's previous offsets are kept until
+   * the next call.
+   */
   async refresh(): Promise<void> {
     await Promise.allSettled(
       [...this.#requests.groups].map(async ([group, kind]) => {

@@ -1,5 +1,6 @@
 // Injects one fault into a program. Most faults wait until a broker intercepts the chosen request, and then kill or
-// freeze a process, or drop or delay the message. Afterwards the program and all brokers are running.
+// freeze a process, or drop or delay the message. Any process that the fault kills or freezes is restarted or resumed
+// afterwards.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
@@ -11,11 +12,11 @@ import type { InputRecord } from './record-feed.ts';
 export type Strike = {
   /** The wall-clock time at which the fault hit the program. */
   readonly atMs: number;
-  /** Why the fault did not have its intended effect. */
+  /** Set if the fault did not have its intended effect. It gives the reason. */
   readonly doubt?: string;
-  /** An observation that does not violate any guarantee. */
+  /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note?: string;
-  /** The records that were committed but lacked results when the program was killed. */
+  /** The input records that had been committed, but had no complete output yet, when the program was killed. */
   readonly exposed?: readonly InputRecord[];
 };
 
@@ -28,7 +29,10 @@ const refusedMs = 12_000;
 const signalMs = 300;
 /** Kubernetes' default time between SIGTERM and SIGKILL. */
 const shutdownMs = 30_000;
-/** How long an isolated leader gets to acknowledge a write. With acks=all it never does. */
+/**
+ * How long to wait for a leader that is cut off from its followers to acknowledge a write. With acks=all, this wait
+ * always times out.
+ */
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;
 const brokerDownMs = 5000;
@@ -43,7 +47,10 @@ const errorCodes: Readonly<Record<string, { readonly error: string; readonly fat
 };
 const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN_MEMBER_ID' };
 
-/** Returns null if the program never sent the request. `isAtStart` means that the request is sent only at startup. */
+/**
+ * Returns null if the fault could not be injected, usually because the program never sent the request. `isAtStart`
+ * means that the program sends the request only at startup.
+ */
 export async function injectDisturbance(
   program: ProgramUnderTest,
   moment: ProbeMoment,
@@ -103,16 +110,16 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // Keep the Produce requests held for a while. A program that commits without waiting for its writes then reliably
-    // commits first, instead of only occasionally. Records that the program filtered out are also committed without a
-    // result, so wait until the number of such records grows.
+    // Before the kill, keep the Produce requests held until the program commits a record whose output is missing. A
+    // program that does not wait for its writes then fails reliably. Records that the program filters out also have no
+    // output, so their number is the baseline.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
   }
   await program.instances.kill();
-  // Drop a request that was held before the broker processed it. The broker would otherwise still process it after the
-  // program was killed.
+  // If the request was held before processing, drop it. Otherwise the broker would process it after the program was
+  // killed.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await positions.refresh();
   const exposed = findExposed();
@@ -187,7 +194,7 @@ async function failRequest(program: ProgramUnderTest, api: string, code: string)
   const hasFailed = await awaitRequest(program, () => faults.hasEnded);
   const atMs = program.world.runtime.clock.wallMs();
   await faults.end('deliver');
-  // A real coordinator returns this error only after it has removed the member, so remove the member here too.
+  // A real coordinator returns UNKNOWN_MEMBER_ID only after it has removed the member, so remove the member here too.
   // Otherwise the next rebalance would wait for it.
   if (hasFailed && code === groupErrorCodes.fatal) await program.endSessions();
   return hasFailed ? { atMs } : null;
@@ -203,7 +210,7 @@ async function loseUnreplicatedWrite(
   await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
   const cutMs = program.world.runtime.clock.wallMs();
   await holds.end('deliver');
-  // Reading results would block on the isolated broker, so this wait does not poll.
+  // Do not read the program's output during this wait, because a fetch from the isolated broker would block.
   await program.sleepUntil(() => program.conversation.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
   await crashBroker(program, brokerId, cut);
 }
@@ -225,14 +232,14 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
 }
 
 /**
- * Writes a record that no program can parse, followed by ordinary records. A program that gets stuck on the malformed
- * record loses nothing, so this is only reported as a note, and the probe commits past the record on the program's
- * behalf.
+ * Writes a record that no program can parse, followed by ordinary records. If the program gets stuck on it, the probe
+ * commits past the record for the program. Being stuck loses no data, so it is reported as a note and not as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<Strike | null> {
   const { feed, ledger, instances, positions, patience, times } = program;
   const [place] = feed.partitions;
-  // Earlier records must be finished, because skipping the malformed record also skips everything before it.
+  // Let the program finish all earlier records first. If the probe has to commit past the malformed record, that commit
+  // would skip them too.
   if (place === undefined || !(await program.drain())) return null;
   const settled = new Set(program.settledRecords);
   ledger.exclude(ledger.records.filter((record) => !settled.has(record)));

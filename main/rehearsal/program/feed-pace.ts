@@ -20,8 +20,8 @@ const burst = 3;
 /** A program that needs longer than this per record gets one record at a time. */
 export const slowPaceMs = 400;
 /**
- * A partition whose backlog does not shrink gets more records after this many multiples of `idleMs`, even while the
- * program makes progress on other partitions.
+ * A partition with a stuck backlog gets more records after `starvedPeriods * idleMs`, even if the program is busy with
+ * other partitions.
  */
 const starvedPeriods = 5;
 
@@ -31,8 +31,8 @@ export function countRecordsToWrite(place: InputPartition, input: FeedPaceInput)
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowPaceMs ? 1 : burst;
   if (backlog <= size) return size;
-  // Write more records if the program is idle despite its backlog. The backlog may consist of records that the program
-  // filters out, or that it skipped by starting at the log end.
+  // The backlog looks full, but it may consist of records that the program filtered out or skipped. So write more
+  // records anyway if the program is idle.
   const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;

@@ -11,7 +11,10 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 const holdMsMax = 600_000;
 const watchMs = 3;
 
-/** The same fault on every running broker, because any of them may receive the request. */
+/**
+ * A set of injected faults that are ended together. Usually it has the same fault on every running broker, because any
+ * broker may receive the program's request.
+ */
 export class BrokerFaults {
   readonly #program: ProgramUnderTest;
   readonly #ids = new Set<string>();
@@ -57,9 +60,10 @@ export class BrokerFaults {
 }
 
 /**
- * Holds the program's next matching request or response. Returns the fault that caught it, or null if the program did
- * not send the request. The `hold` faults on the other brokers stay in `holds` until the caller ends them. `isAtStart`
- * means that the request is sent only at startup.
+ * Makes the brokers hold the program's next matching request or response. Returns the fault that caught it, or null if
+ * the program did not send the request. The caller must end the faults in `holds`.
+ *
+ * Set `isAtStart` for a request that is sent only at startup. The program is then restarted to trigger it.
  */
 export async function catchMessage(
   program: ProgramUnderTest,
@@ -87,7 +91,8 @@ export async function catchMessage(
     program.instances.start();
   }
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
-  // A program that is processing records again has finished its startup without the request.
+  // Stop waiting once the restarted program processes records, because it has then finished its startup without sending
+  // the request.
   const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
   const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
   try {
@@ -99,9 +104,9 @@ export async function catchMessage(
 }
 
 /**
- * Kills the program as soon as a broker holds its message. Without this, a program that commits in the background would
- * keep working, and could finish the committed records before the next poll notices the held message. Returns a
- * function that stops watching.
+ * Kills the program within a few milliseconds after a broker holds its message. The regular poll is too slow for this:
+ * a program that commits in the background could finish the committed records in the meantime. Returns a function that
+ * stops watching.
  */
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;

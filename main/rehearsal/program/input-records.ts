@@ -49,8 +49,8 @@ export function createRecordEncoder(
 }
 
 /**
- * The fields that a template omits are generated once and are the same in every record. If they varied, the program
- * might filter on them, and its results would no longer be predictable.
+ * Returns an encoder for a record's key or value. Schema fields that the template omits get generated values, which are
+ * the same in every record. If they varied, a program that filters on them would have unpredictable output.
  */
 function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolean): (text: string) => Uint8Array {
   if (schema === null) return (text) => Buffer.from(text);
@@ -62,8 +62,8 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     const given = parseOrText(text);
     if (!isObject(given)) return given instanceof JsonNumber ? [given, text] : [given];
     if (!isDefaultTemplate) return [overlay(generated, given)];
-    // The default template sets `id` and `number` only if the schema has such fields. Two candidate values are
-    // returned: one with a numeric id where the field allows it, and one with the id as a string.
+    // Keep only the default template's fields (`id` and `number`) that the schema has. Return two candidates for the
+    // encoder to try: the first keeps a numeric id as a number, and the second has the id as a string.
     const known = [...given].flatMap(([name, value]) => {
       const field = fields.find((each) => each.name === name);
       return field === undefined ? [] : [[name, field.type.kind === 'text' ? asText(value) : value] as const];

@@ -4,7 +4,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProgramInstances } from './instances.ts';
 import { createProgramPlan } from './program-plan.ts';
 
-test('stop leaves no process running when a restart is in progress', async () => {
+test('stop() leaves no process running even if it is called during a restart', async () => {
   const running = new Set<Program>();
   const start = (): Program => {
     let exited = (_: ProgramExit): void => undefined;

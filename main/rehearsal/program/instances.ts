@@ -20,10 +20,7 @@ export type ProgramInstancesOptions = {
 
 type Instance = {
   readonly name: string;
-  /**
-   * The instance number: the lowest number, counting from 1, that no other running instance had when this one started.
-   * A restart keeps the number.
-   */
+  /** The lowest number, counting from 1, that no other running instance had when this one started. */
   readonly number: number;
   readonly program: Program;
   readonly startedMs: number;
@@ -37,7 +34,10 @@ type Instance = {
 const restartMs = 150;
 const restartMsMax = 4000;
 const linesKept = 12;
-/** A program is in a crash loop once it has exited within this time of its start `shortLivesMax` times in a row. */
+/**
+ * An exit within this time after the start counts as a crash. After `shortLivesMax` such crashes in a row, the program
+ * is in a crash loop.
+ */
 const shortLifeMs = 10_000;
 const shortLivesMax = 6;
 
@@ -46,7 +46,7 @@ export class ProgramInstances {
   readonly #all: Instance[] = [];
   #shortLives = 0;
   #isOver = false;
-  /** The number of calls of `kill`. Each call cancels the restarts that are pending. */
+  /** Counts the calls of `kill`. A scheduled restart is cancelled if this has changed in the meantime. */
   #kills = 0;
   /** The wall-clock time at which the newest process was started. */
   startedMs = 0;
@@ -150,11 +150,11 @@ export class ProgramInstances {
   }
 
   async #restart(kills: number): Promise<void> {
-    // Do not restart while another instance is running, because `beforeRestart` would end that instance's group session
-    // too.
+    // Skip the restart if `kill` has been called since, or if another instance is running. `beforeRestart` removes all
+    // members from the group, which would disturb that instance.
     const isNeeded = (): boolean => kills === this.#kills && this.running === 0;
     if (!isNeeded()) return;
-    // If `beforeRestart` fails, the new process only has to wait until the old process's group session expires.
+    // Ignore a failure of `beforeRestart`. The new process then merely waits for the old one's group session to expire.
     await this.#options.beforeRestart().catch(() => undefined);
     // Another caller may have started a process in the meantime.
     if (isNeeded()) this.start();

@@ -32,18 +32,18 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
   expect(verdict).toMatchObject({ state, duplicates });
 });
 
-test('a record without a result stays in the waiting state until the program has committed past it', () => {
+test('a record without output is not judged until the program has committed past it', () => {
   const counts = countOutcomes([record(1, [], { isFinished: false })], rules(one), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
-test('a committed record without a result does not count as lost until the program has finished its control copy', () => {
+test('a committed record without output is not reported as lost until a resent copy shows what output to expect', () => {
   expect(judgeRecord(record(1, []), rules(one)).state).toBe('needs control');
   const control = record(9, [], { isFinished: false });
   expect(judgeRecord(record(1, [], { control }), rules(one)).state).toBe('waiting');
 });
 
-test('a record with all of its results can be judged without a commit or a control copy', () => {
+test('a record with its complete output counts as handled even before it is committed', () => {
   expect(judgeRecord(record(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
 });
 
@@ -55,7 +55,7 @@ test('counts a record without a result as lost, unless it was never acknowledged
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
 });
 
-test('counts a record of an earlier trial only if the program processed it again', () => {
+test('a record from an earlier trial is counted again only if it has new duplicates', () => {
   const before = new Map([
     ['r1', 1],
     ['r2', 0],

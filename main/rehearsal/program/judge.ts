@@ -23,21 +23,28 @@ export type RecordEvidence = {
   readonly offset: number | null;
   readonly sentMs: number;
   /**
-   * The record's results, without those in topics that the program only passes records through, such as retry topics.
+   * The output that the program wrote for this record. Copies in intermediate topics, such as retry topics, are
+   * excluded.
    */
   readonly results: readonly JudgedResult[];
-  /** Whether the program has committed past the record, and all results written until then have been read. */
+  /**
+   * True once no more output is expected: the program has committed past the record, and the probe has read all output
+   * up to that commit.
+   */
   readonly isFinished: boolean;
   readonly control: RecordEvidence | null;
 };
 
-/** The number of results that one record has in each topic. */
+/** The number of output records that one input record produced, by topic. The null key counts output outside Kafka. */
 export type ResultCounts = ReadonlyMap<string | null, number>;
 
 export type JudgingRules = {
-  /** The different result counts that records had in the undisturbed run. */
+  /** The distinct output counts that input records produced in the run without faults. */
   readonly patterns: readonly ResultCounts[];
-  /** Whether duplicates must be counted exactly, which can require resending more input records as control copies. */
+  /**
+   * Whether duplicates must be counted exactly. This can require sending an input record again, to learn its normal
+   * number of outputs.
+   */
   readonly countsDuplicates: boolean;
 };
 
@@ -50,8 +57,8 @@ export type OutcomeCounts = {
   readonly lost: readonly RecordOutcome[];
   readonly twice: readonly RecordOutcome[];
   /**
-   * The number of records that cannot be judged yet, because the program has not finished processing them or their
-   * control copies.
+   * The number of records that cannot be judged yet, because more output may still arrive for them or for their resent
+   * copies.
    */
   readonly waiting: number;
   readonly outOfOrder: number;
@@ -70,14 +77,14 @@ export function judgeRecord(record: RecordEvidence, rules: JudgingRules): Record
   if (control === null) return { state: 'needs control' };
   const expected = countByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // A program that deduplicates by content writes no result for the control copy. In that case, compare with the
-  // matching result counts from the run without faults, if there are any.
+  // If the resent copy produced no output, the program may deduplicate by content. Expect the output counts from the
+  // run without faults instead, if the record matches any.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
 /**
- * Counts the outcomes of a trial. `before` maps each record that an earlier trial has judged to the number of
- * duplicates that it had then, because this trial may cause such a record to be processed again.
+ * Counts the lost and duplicated records of a trial. `before` maps the records of earlier trials to their number of
+ * duplicates so far. For those records, only new duplicates are counted.
  */
 export function countOutcomes(
   records: readonly RecordEvidence[],
@@ -122,8 +129,8 @@ export function isSamePattern(one: ResultCounts, other: ResultCounts): boolean {
 }
 
 /**
- * Whether results are missing. A record that has a result in an unexpected topic was diverted, for example to a
- * dead-letter topic after a failed write, and is not lost.
+ * Whether some of a record's expected output is missing. Returns false if the record has output in an unexpected topic,
+ * such as a dead-letter topic, because it was then diverted and not lost.
  */
 export function lacksResults(actual: ResultCounts, expected: ResultCounts): boolean {
   const isDiverted = [...actual.keys()].some((topic) => !expected.has(topic));
@@ -140,9 +147,8 @@ function covers(more: ResultCounts, fewer: ResultCounts): boolean {
 }
 
 /**
- * Returns an expected combination of result counts that `actual` fully contains, or null. Empty combinations and those
- * that are a subset of another one are ignored, because matching them does not prove that the record has all its
- * results.
+ * Returns a pattern of normal output counts that `actual` reaches or exceeds, or null. Empty patterns and those
+ * contained in a larger pattern are skipped, because matching them does not prove that the output is complete.
  */
 function findCompletePattern(actual: ResultCounts, patterns: readonly ResultCounts[]): ResultCounts | null {
   const isPart = (pattern: ResultCounts): boolean =>
@@ -171,7 +177,10 @@ function describeRecord(record: RecordEvidence, expected: number): RecordOutcome
   return { id, topic, partition, offset, copies: results.length, expected, handledMs: handlingMs(record) };
 }
 
-/** Counts the results that are stored after the result of a later record from the same partition. */
+/**
+ * Counts the input records whose output overtook the output of an earlier record. Only records with the same input
+ * partition and output partition are compared.
+ */
 function countOutOfOrder(records: readonly RecordEvidence[]): number {
   const last = new Map<string, number>();
   let count = 0;

@@ -23,6 +23,6 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
 test('findProgramGroups excludes groups that were active before the program, unless they read its input', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
   expect(findProgramGroups(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
-  // The group still had a dead member from an earlier probe.
+  // `service` had members before the program started, but it reads the input topic, so it is still included.
   expect(findProgramGroups(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

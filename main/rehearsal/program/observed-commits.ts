@@ -36,8 +36,8 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
 }
 
 /**
- * Finds each group's first commit that covers the record, and returns the latest of these. Returns null if any group
- * that commits on this partition has not covered the record yet.
+ * Returns the commit after which all groups had committed past the record. Only groups that commit on the record's
+ * partition are considered. Returns null if there is none, or if one of them has not passed the record yet.
  */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],
@@ -67,7 +67,9 @@ export function fieldValue(fields: readonly MessageField[], name: string): strin
   return fields.find((field) => field.name === name)?.value ?? '';
 }
 
-/** Returns the name in an entry of a request's topic list, which holds either the name or the topic id. */
+/**
+ * Returns the topic name for an entry of a decoded request, whether the entry identifies the topic by name or by id.
+ */
 export function topicName({ fields }: MessageField): string {
   return fields.find(({ name }) => name === 'topicId')?.meaning ?? fieldValue(fields, 'name');
 }
@@ -76,7 +78,7 @@ function acknowledgedRanges(partition: readonly MessageField[]): readonly { firs
   return fieldList(partition, 'acknowledgementBatches').flatMap(({ fields }) => {
     const first = Number(fieldValue(fields, 'firstOffset'));
     const end = Number(fieldValue(fields, 'lastOffset')) + 1;
-    // A batch has either one type for all of its offsets, or one type for each.
+    // `acknowledgeTypes` has either a single entry for the whole batch, or one entry per offset.
     const types = fieldList(fields, 'acknowledgeTypes');
     return types.flatMap(({ value }, index) => {
       if (unfinishedTypes.includes(value)) return [];

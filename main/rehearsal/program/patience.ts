@@ -1,12 +1,15 @@
-// Derives every time limit of a trial from the times measured in the run without faults, so that a slow program gets
-// proportionally more time.
+// Derives the time limits for waiting on a program from its speed in the run without faults, so that a slow program
+// gets more time.
 
 import type { ProgramTimes } from './baseline.ts';
 
 export type Patience = {
-  /** How long the program may make no progress. This exceeds Kafka's default session timeout of 45 s. */
+  /**
+   * The program counts as stalled after this long without progress. The value exceeds Kafka's default session timeout
+   * of 45 s.
+   */
   readonly stallMs: number;
-  /** How long the program may make no progress and also send no request at all. */
+  /** A shorter stall limit, which applies when the program has also stopped sending requests. */
   readonly silenceMs: number;
   /** How long to wait for the program to send a request that it sends regularly. */
   readonly reachMs: number;
@@ -17,14 +20,14 @@ export type Patience = {
    * first.
    */
   readonly overtakeMs: number;
-  /** How long the program may make no progress before it is given more records, in case it waits for a full batch. */
+  /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */
   readonly idleMs: number;
 };
 
-/** The times that are assumed until the undisturbed run is over. */
+/** The estimates that are used until the program's real times have been measured. */
 export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, paceMs: 300, commitDelayMs: 5000 };
 
-/** A longer delay between a result and its commit means that the program commits on a timer. */
+/** If a program commits a record at least this long after writing its output, it is assumed to commit on a timer. */
 export const timerCommitFromMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;

@@ -1,5 +1,5 @@
-// Replaces placeholders such as `{bootstrap}` in the commands, environment and record templates of a user's program.
-// Every value of a command is also set as an environment variable, such as HIGHWATER_BOOTSTRAP.
+// Replaces placeholders such as `{bootstrap}` in the commands, environment and record templates of a user's program. A
+// command also receives each placeholder value as an environment variable, such as HIGHWATER_BOOTSTRAP.
 
 import type { ProgramCommand } from '../../runtime/programs.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -27,8 +27,9 @@ export function mentionsRegistry({ command, check, reset, send, env }: ProgramPl
 }
 
 /**
- * Fills the placeholders of a command and of the plan's environment. A value never becomes part of a shell script,
- * where its quotes or `$(…)` would be interpreted. The script refers to the value's environment variable instead.
+ * Fills in the placeholders of a command and of its environment. In a shell script, a value with special characters is
+ * replaced by a reference to its environment variable. This keeps the shell from interpreting quotes or `$(…)` in the
+ * value.
  */
 export function buildCommand(
   command: readonly string[],
@@ -79,7 +80,10 @@ function openQuoteOf(script: string): string | null {
   return innermost === '(' ? null : innermost;
 }
 
-/** Uses delayed expansion (`!NAME!`), because cmd.exe expands those variables only after it has parsed the line. */
+/**
+ * Fills in the placeholders of a cmd.exe command. Values with special characters are passed by delayed expansion
+ * (`!NAME!`), which happens only after cmd.exe has parsed the line.
+ */
 function fillCmdCommand({ command, env, directory }: ProgramCommand, values: PlaceholderValues): ProgramCommand {
   const escaped: Record<string, string> = {};
   const fill = (line: string): string =>
@@ -87,7 +91,7 @@ function fillCmdCommand({ command, env, directory }: ProgramCommand, values: Pla
       const value = valueOf(values, name);
       if (value === undefined || plainValue.test(value)) return value ?? whole;
       const variable = `${variableOf(name)}_ESCAPED`;
-      // Windows programs split their own command line, in which a backslash is special only before a quote.
+      // Escape the value by the rules of Windows command lines, in which a backslash is special only before a quote.
       escaped[variable] = value.replace(/(\\*)"/g, '$1$1\\"').replace(/(\\+)$/, '$1$1');
       const isQuoted = line.slice(0, position).split('"').length % 2 === 0;
       return isQuoted ? `!${variable}!` : `"!${variable}!"`;

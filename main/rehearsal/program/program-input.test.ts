@@ -19,7 +19,7 @@ test('fills placeholders in the environment, but not the variables of a shell or
 });
 
 test.skipIf(process.platform === 'win32').each(['{record}', '"{record}"', "'{record}'", '"$(printf %s {record})"'])(
-  'a shell receives %s as one word of text',
+  'the placeholder %s reaches a shell command as a single literal argument',
   (word) => {
     const { command, env } = buildCommand(['/bin/sh', '-c', `printf '<%s>' ${word}`], noSettings, { record });
     expect(execFileSync('/bin/sh', command.slice(1), { env, encoding: 'utf8' })).toBe(`<${record}>`);
@@ -54,19 +54,19 @@ test.each([0, 6_999_000, 1_800_000_123_456])('the digits of a text id fit a 32-b
   expect(digits % 100_000).toBe(99_999);
 });
 
-test('a resent control copy gets a new id with the same remainders as the id of the original record', () => {
+test('a resent record gets a new id that equals the original id modulo 10, 15 and 100,000', () => {
   const idOf = createRecordIds('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
   for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
 });
 
-test('text ids avoid the ids of earlier runs, even if the check command lists them as part of a longer key', () => {
+test("text ids do not reuse an earlier run's id, even one that is embedded in a longer key", () => {
   const earlier = createRecordIds('text', 0, [])(1, null);
   expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
-test('sequential ids count from record-00001, and are refused if the sink already contains one', () => {
+test('sequential ids start at record-00001, and creating them throws if an earlier run left such an id', () => {
   expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
   expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
@@ -87,7 +87,7 @@ const avro = (idType: unknown): string =>
     ],
   });
 
-test('the default template sets the fields that the schema has, and the others are generated', () => {
+test("the default template fills in the id, and the schema's other fields get generated values", () => {
   expect(roundTrip('AVRO', avro('string'), {}, 'record-1')).toEqual({ id: 'record-1', city: expect.any(String) });
   expect(roundTrip('AVRO', avro('int'), { ids: 'integer' }, '17')).toMatchObject({ id: 17 });
   expect(roundTrip('AVRO', avro('string'), { ids: 'integer' }, '17')).toMatchObject({ id: '17' });

@@ -73,13 +73,15 @@ export class ProgramIo {
     await this.feed.open(schemas, this.results.earlierIds);
   }
 
-  /** Fetches new results. Throws if the feed or the check command has failed. */
+  /**
+   * Fetches the program's new output. Throws if the input feed has failed, or if the check command has failed fatally.
+   */
   async poll(): Promise<void> {
     this.feed.requireWorking();
     await this.results.poll();
   }
 
-  /** Explains a lack of results by a failing `send` or `check` command. Null if neither is failing. */
+  /** Describes the failure of the latest `send` or `check` command, or null if both succeeded. */
   get commandFailure(): string | null {
     const [send, check] = [this.feed.sendFailure, this.results.checkFailure];
     if (send !== null) return `the send command keeps ending with ${send}`;

@@ -9,7 +9,7 @@ export type ProgramPlan = {
   /** The program and its arguments. See placeholders.ts for the placeholders in commands and in `env`. */
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** The working directory of all commands, and the base of `file` and `schema`. */
+  /** The working directory of all commands. Relative paths in `file` and `schema` are resolved against it. */
   readonly directory: string | null;
   /** The topics to which numbered records are written. Empty if `send` drives the program. */
   readonly inputs: readonly string[];
@@ -21,13 +21,13 @@ export type ProgramPlan = {
   readonly to: string | null;
   /** An expression that extracts the input record's id from a result, or null to use the key. */
   readonly match: string | null;
-  /** A command that prints the id of every result, for effects outside Kafka. */
+  /** For a program that writes outside Kafka: a command that prints the ids of all records that it has processed. */
   readonly check: readonly string[] | null;
   /** A command that runs once before the program starts, for example to clear a database. */
   readonly reset: readonly string[] | null;
   /** A command that hands one record to a program that has no input topic. Exit code 0 acknowledges the record. */
   readonly send: readonly string[] | null;
-  /** The template for record values. With a schema, it overrides the fields of a generated value. */
+  /** The template for record values. If there is a schema, fields that the template omits get generated values. */
   readonly record: string;
   /** The template for record keys. */
   readonly key: string;
@@ -38,13 +38,15 @@ export type ProgramPlan = {
   readonly schema: string | null;
   /** The Protobuf message type in `schema`, or null for the first one. */
   readonly message: string | null;
-  /** The path of a project file, whose topics, schemas and seeds are created before the program starts. */
+  /**
+   * The path of a Highwater project file. Its topics, schemas and seed records are created before the program starts.
+   */
   readonly file: string | null;
   /** The first broker's port, or null to use a free port. */
   readonly port: number | null;
   /** The schema registry's port, or null to use a free port. */
   readonly registryPort: number | null;
-  /** The program is ready once it prints this text. If null, it is ready once it has processed records. */
+  /** If not null, no input records are written until the program prints this text. */
   readonly ready: string | null;
   /** Whether the program is restarted when it exits on its own. */
   readonly restarts: boolean;

@@ -42,16 +42,16 @@ export type ProgramUnderTestOptions = {
 const pollMs = 40;
 const positionsEveryMs = 150;
 /**
- * At most this much of one poll's duration counts towards the program's time limits. A slower poll means that the
- * machine is overloaded.
+ * A single poll uses up at most this much of a wait's time limit. Any excess is blamed on an overloaded machine and not
+ * on the program.
  */
 const countedPollMsMax = 400;
 const startMsMax = 120_000;
-/** Duplicates are counted once no result has arrived for this long. */
+/** Before counting duplicates, wait until the program has written no output for at least this long. */
 const quietMs = 350;
 /** A wait ends after this multiple of its stall timeout, even if the program keeps making progress. */
 const stallPeriodsMax = 4;
-/** Internal topics, the registry's topic and the state of Kafka Streams hold no results. */
+/** Matches topics that never hold a program's output: internal topics, `_schemas` and Kafka Streams changelogs. */
 const stateTopic = /^_|-changelog$/;
 
 export class ProgramUnderTest implements ObservedProgram {
@@ -68,7 +68,7 @@ export class ProgramUnderTest implements ObservedProgram {
   /** The number of times that the program stalled and had to be restarted. */
   standstills = 0;
   times: ProgramTimes = assumedTimes;
-  /** Null until `start` has observed the undisturbed program. */
+  /** The program's behavior without faults. Null until `start` has measured it. */
   baseline: Baseline | null = null;
   /** The records that the latest `drain` waited for. */
   settledRecords: readonly InputRecord[] = [];
@@ -118,7 +118,7 @@ export class ProgramUnderTest implements ObservedProgram {
     return derivePatience(this.times);
   }
 
-  /** How long after the program has moved past a record a result for it is still expected. */
+  /** How long to keep waiting for a record's output after the program has committed or moved past the record. */
   get lateResultMs(): number {
     if (this.baseline === null) return 1000;
     const { earlyCommits } = this.baseline;
@@ -217,8 +217,11 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Waits for a condition while the value of `progress` keeps changing. Returns false if the program stalls: it makes
-   * no progress for `limitMs`, or it has also stopped sending requests, or it has exited and is not restarted.
+   * Waits for a condition. Returns false if the program stalls, which is the case when:
+   * - the value of `progress` has not changed for `limitMs`;
+   * - the program has neither made progress nor sent a request for `silenceMs`;
+   * - the program has exited and is not restarted;
+   * - the whole wait has lasted `stallPeriodsMax` times `limitMs`.
    */
   async waitFor(
     isMet: Condition,
@@ -278,7 +281,8 @@ export class ProgramUnderTest implements ObservedProgram {
         results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),
       nowMs: this.#wallMs,
       progressMs: results.lastSeenMs,
-      // A program without an input topic may connect only when it gets a record.
+      // Treat a program that is driven by the `send` command as connected, because it may not connect until it gets its
+      // first record.
       isConnected: this.isConnected || this.plan.send !== null,
       paceMs: this.times.paceMs,
       idleMs: this.patience.idleMs,

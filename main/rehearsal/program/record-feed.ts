@@ -48,8 +48,8 @@ const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
 const sendTimeoutMs = 15_000;
 /**
- * `send` commands run one after another. If one takes longer than this, the next starts anyway, because the slow one
- * may be waiting for a frozen instance.
+ * `send` commands normally run one at a time. The next one may start once the current one has run for this long,
+ * because it may be waiting for a frozen process.
  */
 const sendPatienceMs = 2000;
 
@@ -60,15 +60,15 @@ export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: ClientProducer;
   /**
-   * The records by id, in write order. A record from the `send` command is added only once the command has succeeded,
-   * because the program has promised nothing before that.
+   * The input records by id, in write order. A record passed to the `send` command is added only if the command
+   * succeeds, since that is the program's acknowledgement.
    */
   readonly records = new Map<string, InputRecord>();
   /** The partitions of all input topics, which are known after `open`. The `send` command counts as one partition. */
   partitions: readonly InputPartition[] = [];
   /** Describes why the latest `send` command failed. Null if it succeeded. */
   sendFailure: string | null = null;
-  /** Maps each id, and each key that contains an id, to that id. */
+  /** Maps record ids and record keys to the record's id. Keys are included only if the key template contains `{id}`. */
   readonly #ids = new Map<string, string>();
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
   /** The running `send` commands, with their start times. */
@@ -89,8 +89,8 @@ export class RecordFeed {
   }
 
   /**
-   * `schemas` are those of the input topics, and `earlierIds` are the results of earlier runs. Throws ClusterError if
-   * the records do not fit a schema.
+   * Prepares the feed. `schemas` has the schemas of the input topics, and `earlierIds` has the record ids of earlier
+   * runs, which must not be reused. Throws ClusterError if the records do not fit a schema.
    */
   async open(schemas: ReadonlyMap<string, InputSchemas>, earlierIds: Iterable<string>): Promise<void> {
     const { plan, runtime } = this.#options;
@@ -145,8 +145,8 @@ export class RecordFeed {
   }
 
   /**
-   * Supplies one record outside the regular flow, and resolves with null if it was not acknowledged. If `number` is
-   * given, the record is a control copy: it repeats an earlier record's number under a new id.
+   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. Pass an earlier
+   * record's `number` to send a copy of that record under a new id.
    */
   async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
     const { send } = this.#options.plan;

@@ -1,28 +1,28 @@
-// Creates the ids of input records. They differ from run to run, because a database may still contain the results of
-// an earlier run, and those would hide the records that this run loses.
+// Creates the ids of input records. Except for `sequential` ids, they differ from run to run. A database may still
+// contain the output of an earlier run, and with the same ids that would hide the records that this run loses.
 
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * A text or integer id is the first id of a block plus the record's number. The block size is a multiple of the usual
- * divisors, so a program that selects records by a remainder, such as `id % 10` or `id % 15`, selects the same record
- * numbers in every block.
+ * Ids are allocated in blocks of this size: an id is the start of a block plus the record's number. The size is
+ * divisible by most small numbers, so a filter such as `id % 10` treats a record the same in every block.
  */
 const blockSize = 300_000;
-/** All blocks fit a signed 32-bit integer, because programs parse the digits of an id and store them in such columns. */
+/**
+ * The number of id blocks. It keeps all ids below 2^31, because programs often store them in 32-bit integer columns.
+ */
 const blockCount = 7000;
 
 /**
- * Returns the id of the record at this position in the run, counted from 1. For a control copy, which resends an
- * earlier record, `repeatedNumber` is that record's number. Call it once per record, because each control copy gets a
- * new id.
+ * Returns the id for the record at `position` in the run, counted from 1. When an earlier record is resent,
+ * `repeatedNumber` is that record's number. Each such call returns a new id.
  */
 export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
 
 /**
- * `earlier` holds the ids or keys that the sink contained before the run. Text and integer ids avoid them explicitly,
- * because their range is too small to rely on the time alone. Throws if they cannot be avoided.
+ * Returns a generator of record ids. `earlier` has the ids or keys that earlier runs left in the program's sink. Text
+ * and integer ids avoid them. For sequential ids, which cannot, this throws if there is a conflict.
  */
 export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   switch (kind) {
@@ -46,8 +46,8 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
 }
 
 /**
- * The current time in seconds selects a block of ids, and the run uses the first unused block from there on. Control
- * copies of its records use the unused blocks after that one.
+ * Returns a generator of ids from blocks that no earlier run has used. The search for free blocks starts at one derived
+ * from the current time. New records use the first free block, and resent records the following ones.
  */
 function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');

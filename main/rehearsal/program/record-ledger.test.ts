@@ -15,14 +15,14 @@ function forwardedTo(topic: string, committedTopics: readonly string[]): RecordL
   });
 }
 
-test('a record in a retry topic has no result yet, and is waiting until it is committed there too', () => {
+test('a record that was moved to a retry topic is not done until the program commits it in that topic', () => {
   const ledger = forwardedTo('orders-retry', ['orders']);
   expect(ledger.resultsOf(input)).toEqual([]);
   expect(ledger.isPassed(input)).toBe(false);
   expect(forwardedTo('orders-retry', ['orders', 'orders-retry']).isPassed(input)).toBe(true);
 });
 
-test('a record in a dead-letter topic has its result, even if the program reads that topic', () => {
+test('a record in a dead-letter topic counts as final output, even if the program reads that topic', () => {
   const ledger = forwardedTo('orders-dlt', ['orders']);
   expect(ledger.resultsOf(input)).toHaveLength(1);
   expect(ledger.isPassed(input)).toBe(true);

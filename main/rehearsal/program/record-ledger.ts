@@ -24,7 +24,10 @@ const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
 export class RecordLedger {
   rules: JudgingRules = { patterns: [], countsDuplicates: false };
-  /** False for a program that stores no offsets in Kafka. Its position is then inferred from its later results. */
+  /**
+   * False if the program commits no offsets to Kafka. It then counts as having passed a record once a later record of
+   * the same partition has output.
+   */
   usesCommits = true;
   readonly #options: RecordLedgerOptions;
   readonly #controls = new Map<string, InputRecord>();
@@ -37,7 +40,10 @@ export class RecordLedger {
     this.#options = options;
   }
 
-  /** The records that are judged, in write order. */
+  /**
+   * The input records that count towards the verdict, in write order. Resent copies and other excluded records are left
+   * out.
+   */
   get records(): readonly InputRecord[] {
     return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
   }
@@ -122,8 +128,8 @@ export class RecordLedger {
   }
 
   /**
-   * Ends a trial that covers these records. The returned function counts its outcomes, and takes into account the
-   * results of supposedly lost records that have arrived since.
+   * Marks these records as judged and returns a function that gives the trial's counts. Each call checks the lost
+   * records again, because their output may have arrived late.
    */
   endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
     const before = this.#judged;

@@ -1,6 +1,6 @@
-// Collects the requests that the program sends to the brokers. They reveal its commits, its groups, the topics
-// that it writes, and its producer settings. Brokers report only a sample of a burst of requests, so a request in this
-// log is evidence, but the absence of one is not.
+// Collects the requests that the program sends to the brokers. They reveal its commits, its groups, the topics that it
+// writes, and its producer settings. The log may be incomplete, because brokers report only a sample of the requests in
+// a burst.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
@@ -23,7 +23,7 @@ export class RequestLog {
   readonly groups = new Map<string, 'offsets' | 'share'>();
   /** The groups that read each topic. */
   readonly readers = new Map<string, Set<string>>();
-  /** The settings of the latest write to each topic. */
+  /** The producer settings seen in the program's Produce requests, by topic. */
   readonly writes = new Map<string, ProducerSettings>();
   readonly clientIds = new Set<string>();
   /** The wall-clock time of the latest request. */
@@ -49,8 +49,8 @@ export class RequestLog {
   }
 
   /**
-   * Lists each API once, in order of first use. An API that was used only before `workingMs` belongs to the startup
-   * phase.
+   * Summarizes the requests by API, in order of first use. `workingMs` is the time of the program's first output. An
+   * API that was not used after that time is marked as a startup API.
    */
   steps(workingMs: number): readonly ApiUsageSummary[] {
     const steps = new Map<string, ApiUsageSummary>();

@@ -25,7 +25,7 @@ export type ProgramResult = {
   readonly atMs: number;
   /** The wall-clock time at which the result was first read. In a transaction, this is after the commit. */
   readonly seenMs: number;
-  /** The latest wall-clock time at which the result is known not to have existed. */
+  /** A lower bound for the wall-clock time at which the result was written. */
   readonly absentUntilMs: number;
   /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
@@ -58,7 +58,10 @@ const checkEveryMs = 400;
 const checkMsMax = 15_000;
 
 export class ProgramResults {
-  /** The results of all output topics and of the check command, in order of appearance, by input record id. */
+  /**
+   * The program's output records by input record id, in the order in which they were read from topics or from the check
+   * command.
+   */
   readonly copies = new Map<string, ProgramResult[]>();
   /** The ids that the check command listed before the program started. */
   earlierIds: ReadonlySet<string> = new Set();
@@ -90,7 +93,10 @@ export class ProgramResults {
     this.#idOf = compileValueExpression(plan.match ?? 'key');
   }
 
-  /** The number of results that match no input record. Results of earlier runs are not counted. */
+  /**
+   * The number of output records that match no input record of this run. Ids that existed before the run are not
+   * counted.
+   */
   get foreign(): number {
     return this.#foreignInTopics + this.#foreignInCheck;
   }
@@ -101,15 +107,18 @@ export class ProgramResults {
   }
 
   /**
-   * Fetches new results. Throws if the check command fails. A topic may be unreadable while a broker is going down, so
-   * a failed read is left to the next poll.
+   * Fetches new output. A failed topic read is retried by the next poll, because a broker may just be going down.
+   * Throws if the check command is missing, or fails after it has already listed output.
    */
   async poll(): Promise<void> {
     await Promise.allSettled([...this.#topics].map((topic) => this.#pollTopic(topic)));
     await this.#pollCheck();
   }
 
-  /** Also collects the records of this topic that contain the id of an input record, such as dead letters. */
+  /**
+   * Adds a topic to read besides the output topics, such as a dead-letter topic. Only its records that contain an input
+   * record's id are collected.
+   */
   watch(topic: string): void {
     this.#topics.add(topic);
   }
@@ -158,13 +167,17 @@ export class ProgramResults {
         if (isOutput) this.#foreignInTopics += 1;
         continue;
       }
-      // Only the output topics are sure to have the broker's timestamps. In others, the program chooses them.
+      // Cap the timestamp at the time of the read. Only the declared output topics use LogAppendTime, so in other
+      // topics the program can set any timestamp.
       const atMs = Math.min(seenMs, Number(timestamp));
       this.#add(id, { topic, partition, offset, atMs, seenMs, absentUntilMs: atMs, producerId: batch.producerId });
     }
   }
 
-  /** Throws if a schema lookup fails, so that the records are read again instead of being counted as foreign. */
+  /**
+   * Returns a decoder that has the schemas of these messages. Throws if a schema lookup fails, so that the next poll
+   * reads the messages again instead of counting them as unmatched.
+   */
   async #decoderFor(topic: string, messages: readonly RawMessageView[]): Promise<RecordDecoder> {
     const table = this.#schemas.tableFor(topic);
     const decoder = new RecordDecoder(topic, undefined, table);
@@ -183,12 +196,15 @@ export class ProgramResults {
       const id = this.#idOf(scope);
       return ['string', 'number', 'bigint'].includes(typeof id) ? String(id) : null;
     } catch {
-      // A record without the requested field is not one of the program's results.
+      // The `match` expression failed for this record, so it has no id.
       return null;
     }
   }
 
-  /** Searches the key and the value for an id, because a dead letter has the form of the input and not of a result. */
+  /**
+   * Searches the whole key and value for an input record's id. This finds dead letters, which have the input's format,
+   * so the `match` expression may not apply to them.
+   */
   #searchId({ key, value }: RawMessageView): string | null {
     const texts = [key, value].map((part) => Buffer.from(part ?? '', 'base64').toString('latin1'));
     const words = texts.flatMap((text) => [text, ...text.split(/[^\w-]+/)]);

@@ -1,14 +1,15 @@
-// Waits until input records can be judged as handled, lost or duplicated. A record that has all of its results needs no
-// wait. For any other record, the program must first commit past it, and every result written until then must be read.
-// The record is then resent as a control copy, whose results show what was expected.
+// Waits until input records can be judged as handled, lost or duplicated. A record with its normal output is judged at
+// once. If output is missing, the program must first commit past the record, and all output up to then must be read. A
+// record with missing or possibly duplicated output is then resent as a "control copy", whose output shows what was
+// expected.
 
 import { slowPaceMs } from './feed-pace.ts';
 import type { ObservedProgram } from './observed-program.ts';
 import { inputPartitionName, type InputRecord } from './record-feed.ts';
 
 /**
- * The maximum number of extra records that are written to one partition at once, to fill the batch of a program that
- * waits for a full one.
+ * The maximum number of extra records written to a partition at once. They unblock a program that waits for a full
+ * batch.
  */
 const fillerMax = 32;
 
@@ -72,8 +73,8 @@ export function awaitFinished(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // The offsets were read before the results, so every result that preceded the commit is seen. Those results may
-    // show that the record was forwarded to a retry topic, which is why `isPassed` is checked again.
+    // Read all output up to the commit before marking a record as finished. Then check `isPassed` again, because that
+    // output may show that the record was moved to a retry topic.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }
@@ -89,8 +90,8 @@ export function awaitFinished(
 }
 
 /**
- * Returns a function that appends more input records after those that are stuck, at doubling intervals. Some programs
- * flush or commit only when a batch is full, or commit a filtered record only together with the next one.
+ * Returns a function that writes extra records to the partitions of stuck records, at doubling intervals. This unblocks
+ * programs that wait for a full batch, or that commit a filtered record only together with the next one.
  */
 function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
   const { clock } = program.world.runtime;

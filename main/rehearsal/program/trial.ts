@@ -15,28 +15,37 @@ export type ProgramTrialResult = {
    * intercepted. The two differ because a program can keep working while one of its requests is held.
    */
   readonly lastMs: number;
-  /** Whether the program stalled, and continued once it was restarted. */
+  /**
+   * Whether the program stalled and then continued after a restart. A stop after an injected fatal error, or a slow
+   * start, does not count.
+   */
   readonly stoodStill: boolean;
   /** Whether the program works at the end of the trial, so that another trial can follow. */
   readonly isHealthy: boolean;
   /** The reason why this trial is inconclusive, or null if it is conclusive. */
   readonly doubt: string | null;
-  /** An observation that does not violate any guarantee. */
+  /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note: string | null;
   /**
-   * Whether the restarted program wrote the result of a record whose offset was already committed, without a result,
-   * when the program was killed.
+   * True if the program was killed after committing a record but before writing its output, and still wrote that output
+   * after the restart.
    */
   readonly hasRecoveredCommitted: boolean;
   /** The number of times that the program exited on its own. */
   readonly ended: number;
   /** The last line of output before a stall. */
   readonly lastWords: string | null;
-  /** Counts the trial's records. A later call no longer counts a record as lost if its results have arrived since. */
+  /**
+   * Returns the trial's record counts. Each call checks the lost records again, because their output may have arrived
+   * late.
+   */
   readonly count: () => OutcomeCounts;
 };
 
-/** How long a client may take to retry a failed write, or an outbox to resume, after the record was committed. */
+/**
+ * How long to wait for missing output before a committed record counts as lost. The program may still be retrying the
+ * write or draining an outbox.
+ */
 const lateRetryMs = 8000;
 
 export async function runTrial(
@@ -70,8 +79,8 @@ export async function runTrial(
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }
-  // A write that was in flight at the kill may be appended shortly after it, but not after the new process has
-  // connected.
+  // Output counts as written by the new process only if it appeared after that process's first request. Earlier output
+  // may come from a write that was in flight at the kill.
   const resumedMs = program.conversation.firstRequestAfter(restartedMs);
   const isFromNewProcess = ({ topic, absentUntilMs }: ProgramResult): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);

@@ -25,19 +25,28 @@ export type Baseline = {
   readonly commitsOutOfOrder: boolean;
 };
 
-/** The sample has this many records, or fewer if the program needs longer than `sampleMsMax` for them. */
+/**
+ * The number of records to observe. For a slow program, two records per partition are enough once `sampleMsMax` has
+ * passed.
+ */
 const sampleSize = 48;
 const sampleMsMax = 6000;
-/** A program with several workers is observed this much longer, because only some of its commits may be early. */
+/**
+ * The maximum extra observation time for a program that processes records concurrently. Such a program commits too
+ * early only occasionally.
+ */
 const workerPoolMs = 15_000;
 /** How long to wait for the first commit. Kafka Streams commits every 30 s by default. */
 const firstCommitMsMax = 35_000;
 
-/** Returns null if the program stalls. `startMs` is the time that it took to start. */
+/**
+ * Measures the program's normal behavior. Returns null if the program stalls. `startMs` is the time that the program
+ * took to start.
+ */
 export async function observeUndisturbed(program: ObservedProgram, startMs: number): Promise<Baseline | null> {
   const { feed, ledger, conversation, positions, plan } = program;
   const { clock } = program.world.runtime;
-  // A program that starts at the end of the log skips the records that were written before it joined.
+  // Ignore the records written so far. A program that starts at the end of the log may legitimately have skipped them.
   ledger.exclude(feed.records.values());
   feed.flow();
   const untilMs = clock.monotonicMs() + sampleMsMax;
@@ -80,7 +89,7 @@ function findEarlyCommitsOf(program: ObservedProgram, records: readonly InputRec
   );
 }
 
-/** Returns the latest time at which one of the record's results is known not to have existed. */
+/** Returns the latest time at which the record's output is known to have been incomplete. */
 function findAbsenceEnd({ ledger }: ObservedProgram, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }

@@ -6,7 +6,7 @@ import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
 import type { CopierLoad } from '../../clients/copier-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 
-/** Offsets of every copy, by `producer#number`. */
+/** Maps `producer#number` to all the offsets at which that record is stored in the log. */
 export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
 export type LedgerEvidence = {
@@ -16,10 +16,7 @@ export type LedgerEvidence = {
   readonly originMs: number;
 };
 
-/**
- * The number of example records kept per outcome, such as lost or duplicated. Records that were written exactly once
- * have the lower limit `onceExamplesMax`.
- */
+/** The maximum number of example records that are kept for each abnormal outcome, such as lost or duplicated. */
 const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;
@@ -60,7 +57,7 @@ function producerLedger(
   evidence: LedgerEvidence,
 ): Ledger {
   const entries = new Entries(plan.name);
-  // With acks=0 there is no response, so the client's "acknowledged" outcome is not a real acknowledgement.
+  // With acks=0 the client marks a record as "acknowledged" as soon as it is sent, although no broker has confirmed it.
   const expectsResponse = plan.settings.acks !== 0;
   for (const sending of sentRecords) {
     const offsets = evidence.copies.get(`${plan.name}#${sending.number}`) ?? [];
@@ -84,8 +81,8 @@ function producerLedger(
 }
 
 /**
- * Builds the ledger of a copier. By the end of the run its group has committed past every input record, so each input
- * record without a copy counts as acknowledged and lost.
+ * Builds the ledger of a copier. The copier has committed all of its input by the end of the run, so an input record
+ * that is missing from its output counts as lost.
  */
 function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefix: string): Ledger {
   const entries = new Entries(plan.name);
@@ -112,7 +109,10 @@ function responseText({ outcome, offset, error, isRefused }: SentRecord): string
   return `${error ?? 'nothing'}${isRefused ? '' : ', may be written'}`;
 }
 
-/** Returns which consumers received each of these records, and when. */
+/**
+ * Returns, for each of these records, which consumers received it and when. At most `readersMax` deliveries are kept
+ * per record.
+ */
 function readersOf(
   names: ReadonlySet<string>,
   { history, originMs }: LedgerEvidence,

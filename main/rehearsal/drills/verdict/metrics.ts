@@ -14,7 +14,7 @@ import { countOutOfKeyOrderRecords } from './key-order.ts';
 /** Metric values by name. Null means not measured. */
 export type DrillMetrics = Readonly<Record<string, number | null>>;
 
-/** Measures that are aggregated over clients by maximum. All others are summed. */
+/** For these measures, the total over all clients is the maximum. For all others, it is the sum. */
 const highest: ReadonlySet<string> = new Set([
   ...['writesUnavailableMs', 'latencyP99Ms', 'hottestPartitionShare', 'readsUnavailableMs', 'registryUnavailableMs'],
   ...['maxLag', 'drainMs', 'unownedMs'],

@@ -9,8 +9,8 @@ import type { RunEvidence } from './evidence.ts';
 const unavailableFromMs = 250;
 
 /**
- * Returns the client outages in chronological order. They are clipped to start at `brokenMs`, the time of the first
- * fault, since earlier delays are unrelated to it.
+ * Returns the client outages in chronological order. Anything before `brokenMs`, the time of the first fault, is cut
+ * off, because the fault cannot have caused it.
  */
 export function findClientOutages({ clients, originMs, prefix }: RunEvidence, brokenMs: number): ClientOutage[] {
   const gaps: ClientOutage[] = [];

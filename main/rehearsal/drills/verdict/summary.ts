@@ -10,8 +10,8 @@ export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
   /**
-   * The results of the drill's expectations, excluding those about diagnosing and fixing an incident, which the start
-   * of the summary already reports.
+   * The results of the expectations in the drill file. The built-in expectations of an incident are not included,
+   * because `incident` is summarized separately.
    */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
@@ -19,7 +19,7 @@ export function summarizeVerdict(
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const expectedMeasures = expectations.map(({ measure }) => measure);
-  // Also report records that consumers skipped or repeated, since a record can be in the log and still never be
+  // Add the consumers' failures to the producers' counts, because a record can be safely in the log and still never be
   // processed.
   const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, expectedMeasures)].join(
     '; ',
@@ -34,7 +34,10 @@ export function summarizeVerdict(
   return `${outcome === null ? '' : `${outcome}: `}${counted}; ${reasons.join('; ')}.`;
 }
 
-/** Summarizes the producers' counts, or those of the user's program if there are no producers. */
+/**
+ * Formats the record counts of all producers. If the drill has no producers, formats those of the user's program
+ * instead.
+ */
 function countedText(producers: readonly ProducerVerdict[], measures: DrillMetrics): string {
   const { handled, recordsLost = null, recordsTwice = null, registered, schemasLost = null } = measures;
   if (producers.length === 0 && handled !== undefined) {

@@ -80,7 +80,10 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
   };
 }
 
-/** Excludes dead letter topics, whose copies must not count as duplicates. */
+/**
+ * Returns the logs without those of dead-letter topics. A record that was copied there would otherwise count as a
+ * duplicate.
+ */
 function withoutDeadLetters({ logs, plan, prefix }: RunEvidence): readonly FinalLog[] {
   const topics = new Set(plan.groups.map(({ deadLetters }) => prefix + (deadLetters ?? '')));
   return logs.filter(({ topic }) => !topics.has(topic));

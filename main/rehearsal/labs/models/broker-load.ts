@@ -7,14 +7,11 @@ export type BrokerLoad = {
   readonly id: number;
   readonly partitions: readonly number[];
   readonly share: number;
-  /** The bytes of record values that consumers need from the broker, as a fraction of its bandwidth. */
+  /** The rate of record data that consumers need from the broker, divided by the broker's bandwidth. */
   readonly utilisation: number;
 };
 
-/**
- * Computes the load on each broker. Returns an empty list if the setup does not name the brokers that lead the
- * partitions.
- */
+/** Computes the load on each broker. Returns an empty list if `brokers` is not set. */
 export function computeBrokerLoads(
   { brokers, perSecond, recordBytes }: KeyLabSetup,
   { partitions }: Pick<KeyLoadDistribution, 'partitions'>,

@@ -56,7 +56,7 @@ test('computeKeyLoad assigns each key to the partition that a producer would cho
     expected[partition] = (expected[partition] ?? 0) + share;
   }
   for (const { partition, share } of load.partitions) expect(share).toBeCloseTo(expected[partition] ?? 0, 9);
-  // The three hot keys of the "hot-partition" drill all fall in the first member's range.
+  // Each of the three hot keys has its own flow, and the null entry combines all other keys.
   expect(load.flows.map(({ key }) => key)).toEqual(['shoes', 'games', 'phones', null]);
   expect(sum(load.flows.flatMap(({ to }) => [...to.values()]))).toBeCloseTo(1, 9);
   const busiest = Math.max(...load.members.map(({ utilisation }) => utilisation));
@@ -64,7 +64,7 @@ test('computeKeyLoad assigns each key to the partition that a producer would cho
   expect(sum(load.members.map(({ utilisation }) => utilisation))).toBeCloseTo(2, 9);
 });
 
-test('a composite key spreads a hot key, while more partitions do not', () => {
+test('a composite key spreads a hot key over several partitions, but adding partitions does not', () => {
   const composite: KeyLabLayout = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
   const before = computeKeyLoad(setup, keys);
   const cured = computeKeyLoad(setup, keys, composite);

@@ -8,13 +8,10 @@ import { hashKey, type HashedKey } from './key-stream.ts';
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
 export type KeyTrafficByPartition = {
-  /** The record key, or null for the entry that combines all keys that are not shown individually. */
+  /** The record key. Null stands for all the remaining keys, which are combined into one entry. */
   readonly key: string | null;
   readonly share: number;
-  /**
-   * For each partition, the records with this key that go to that partition, as a fraction of all records in the
-   * stream.
-   */
+  /** Maps each partition to the fraction of the whole stream that it receives with this key. */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -24,7 +21,7 @@ export type MemberLoad = {
   readonly member: number;
   readonly partitions: readonly number[];
   readonly share: number;
-  /** Seconds of work arriving per second. Above 1, the member's lag grows. */
+  /** The fraction of its time that the member needs to process its records. Above 1, its lag grows. */
   readonly utilisation: number;
 };
 
@@ -47,14 +44,17 @@ export type SkewMetrics = {
 
 /** The maximum number of keys shown individually. */
 export const keysShownMax = 6;
-/** A key is hot if its load exceeds this fraction of the average partition's load. */
+/** A key is hot if its traffic is more than this fraction of the traffic of an average partition. */
 const hotFrom = 0.5;
 
 export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): boolean {
   return key.share * setup.layout.partitions > hotFrom;
 }
 
-/** A key as it is sent. `of` is the stream's original key, without any composite suffix. */
+/**
+ * A key as the producer sends it. For a composite key such as `shoes|3`, `of` is the original key `shoes`. Otherwise
+ * `of` equals the key.
+ */
 export type SentKey = HashedKey & { readonly of: string };
 
 export function expandCompositeKeys(
@@ -110,8 +110,8 @@ function flowsOf(
 }
 
 /**
- * Returns each partition's member under Kafka's range assignor: consecutive blocks, with the remainder going to the
- * first members.
+ * Returns the member index for each partition, as Kafka's range assignor would. Each member gets a consecutive block,
+ * and the first members get one extra partition if the division is uneven.
  */
 export function computeRangeAssignment({
   partitions,
@@ -159,8 +159,8 @@ const calmBelow = 0.8;
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
 
 /**
- * Returns the smallest number of consumers that keeps up with the stream without composite keys, or null if
- * `membersMax` consumers or one consumer per partition are not enough.
+ * Returns the smallest number of consumers that can keep up with the stream if its keys stay unchanged. Returns null if
+ * that would take more consumers than `membersMax` or than there are partitions.
  */
 export function findRequiredConsumerCount(
   setup: KeyLabSetup,
@@ -192,8 +192,8 @@ export type MovedKeys = {
 };
 
 /**
- * Returns the fraction of keys that move when the partition count changes. The partition is the hash modulo the count,
- * so of every lcm(before, after) consecutive hashes, only the first min(before, after) keep their partition.
+ * Returns the fraction of keys that move when the partition count changes. A key stays only if `hash % before` equals
+ * `hash % after`. That holds for min(before, after) out of every lcm(before, after) hashes.
  */
 export function movedKeyShare(before: number, after: number): number {
   if (before === after) return 0;
@@ -205,8 +205,8 @@ function greatestCommonDivisor(one: number, other: number): number {
 }
 
 /**
- * Returns the keys that move to another partition when the partition count changes. Consumers may read a moved key's
- * new records before its old ones.
+ * Counts the keys that move to another partition when the partition count changes, and lists the hottest of them.
+ * Consumers may read a moved key's new records before its old ones.
  */
 export function findMovedKeys(
   keys: readonly HashedKey[],

@@ -5,6 +5,6 @@ import { hashKey } from './key-stream.ts';
 test('hashKey equals murmur2 of the UTF-8 bytes for any characters and length', () => {
   const encoder = new TextEncoder();
   const keys = ['', 'a', 'customer-12', 'Žilina', 'abc🚚', 'שלום', 'x'.repeat(63), 'x'.repeat(64), 'x'.repeat(65)];
-  // Hash in both orders to show that the shared buffer keeps nothing from the previous key.
+  // `hashKey` reuses one buffer. Hash the keys in both orders to check that a previous key does not affect the result.
   for (const key of [...keys, ...keys.toReversed()]) expect(hashKey(key)).toBe(murmur2(encoder.encode(key)));
 });
