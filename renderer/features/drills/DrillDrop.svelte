@@ -1,6 +1,6 @@
 <!--
-  Handles files dropped anywhere on the page: a drill file opens in the editor, and a project file opens the dialog
-  that creates its cluster. Other files are stopped from replacing the app.
+  Handles files that are dropped anywhere on the page. A drill file opens in the drill editor, and a project file opens
+  the dialog for creating a cluster. Any other unhandled file is rejected with a notice.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

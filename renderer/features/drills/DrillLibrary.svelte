@@ -1,6 +1,6 @@
 <!--
-  The drill library: a searchable list of all drills, and the selected drill's situation, prediction questions, steps
-  and Run button. The drill's explanation is collapsed, because it reveals the outcome that the user has to predict.
+  The drill library: a searchable list of drills, beside the description and Run button of the selected drill. Some
+  drills ask the user to predict the outcome. Their explanation starts collapsed, because it gives away the answers.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -60,7 +60,10 @@
   const lastRunOf = (of: string): DrillRunSummary | undefined => runs.find((run) => run.drill === of);
   const lastRun = $derived(drill === undefined ? undefined : lastRunOf(drill.name));
   const problems = $derived(draft?.problems ?? []);
-  /** A file that has never been a valid drill has no description to show, so open it in the editor. */
+  /**
+   * Show the editor if the URL requests it. Also show it for a file that has never parsed as a drill, because there is
+   * no description to show instead.
+   */
   const editing = $derived(router.query('edit') !== '' || drill === undefined);
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
   let refusal = $state.raw<ErrorResponse | null>(null);

@@ -1,4 +1,7 @@
-<!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
+<!--
+  The timeline of a drill run, with a cursor and a horizontal lane for each broker, client or other participant. The
+  timeline's events are also listed for screen readers.
+-->
 <script lang="ts">
   import { markPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
@@ -24,7 +27,10 @@
   let width = $state(800);
   const room = $derived(Math.max(100, width - labelWidth - 12));
   const height = $derived(lanes.length * laneHeight + 22);
-  /** Show at least one second unless zoomed in, so that the axis does not rescale rapidly at the start of a run. */
+  /**
+   * An axis that starts at 0 spans at least one second. Otherwise it would rescale rapidly during the first second of a
+   * live run.
+   */
   const endMs = $derived(fromMs === 0 ? Math.max(1000, toMs) : toMs);
   const scale = $derived(room / (endMs - fromMs));
   const x = (time: number): number => labelWidth + (Math.min(Math.max(time, fromMs), endMs) - fromMs) * scale;

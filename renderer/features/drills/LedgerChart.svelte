@@ -1,4 +1,4 @@
-<!-- One bar per client that shows what became of its records: written once, duplicated or lost. -->
+<!-- A stacked bar for each client that shows the outcomes of its records, such as written once, duplicated or lost. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildLedgerBars, ledgerChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';
@@ -39,7 +39,7 @@
     gap: 1px;
     height: 16px;
   }
-  /* A single lost record among thousands must still be visible. */
+  /* The minimum width keeps a single lost record among thousands visible. */
   .bar i {
     min-width: 3px;
   }

@@ -19,7 +19,10 @@
   const { cluster, router } = getPage();
   const model = getModel();
 
-  /** The cluster that the drill runs on: the displayed one, or a temporary one of its own. */
+  /**
+   * The model of the cluster that the drill runs on. This is the workspace's cluster, unless the drill started a
+   * temporary cluster.
+   */
   const shown = $derived(run.ownCluster === undefined ? model.current : buildClusterModel(run.ownCluster));
   const events = $derived(
     shown.events

@@ -1,4 +1,4 @@
-<!-- A one-sentence status line at the top of a running drill. -->
+<!-- A one-sentence status line above an incident or a lab run that is in progress. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,4 +1,7 @@
-<!-- The end of a verdict: a link to the next drill of the course, or to an incident if there is none. -->
+<!--
+  The last section of a finished run's page. It links to the next drill of the course. If there is no next drill, it
+  suggests an on-call incident.
+-->
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';

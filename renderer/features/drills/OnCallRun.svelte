@@ -1,6 +1,7 @@
 <!--
-  The on-call view of an incident: client metrics and logs, and the user's diagnoses and repairs. It reveals only what
-  the applications' own monitoring would show.
+  The screen on which the user handles a simulated incident. It shows the clients' metrics and logs, with forms for
+  submitting a diagnosis and requesting repairs. To keep the cause hidden, it shows only what the applications' own
+  monitoring would show.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

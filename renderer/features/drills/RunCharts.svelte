@@ -47,7 +47,8 @@
   const ownIndexes = $derived(sampleIndexesAt(times, samples));
   const otherIndexes = $derived(sampleIndexesAt(times, other ?? []));
   const ownCharts = $derived(buildRunCharts({ samples, gaps }));
-  // The offsets chart already uses dashes, so it shows only this run.
+  // The compared run is drawn with dashed lines. Leave it out of the offsets chart, which already uses dashes for
+  // another purpose.
   const otherCharts = $derived(
     buildRunCharts({ samples: other ?? [], gaps: [] }).filter(({ kind }) => kind !== 'offsets'),
   );
@@ -88,8 +89,8 @@
       <section>
         <h2 class:main={isMain}>{chart.title}</h2>
         <!--
-          Do not print offset values in the legend. Samples are up to 100 ms older than the cluster state shown for the
-          same time, so the screen would show two different high watermarks.
+          The legend of the offsets chart shows no values. Its samples can be 100 ms older than the cluster diagram on
+          the same page, so the two would show different high watermarks.
         -->
         <TimeChart
           {times}

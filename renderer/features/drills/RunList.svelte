@@ -34,7 +34,10 @@
   ];
 </script>
 
-<!-- A passed run is not green, because a drill that demonstrates data loss passes when records are lost. -->
+<!--
+  The icon of a passed run is gray instead of green. Passing does not mean that nothing went wrong: some drills expect
+  records to be lost.
+-->
 {#snippet outcome(run: DrillRunSummary)}
   <StateGlyph
     shape={run.state === 'passed' ? 'disc' : run.state === 'failed' ? 'cross' : 'square'}

@@ -46,7 +46,10 @@
   const { runId, runs, library }: Props = $props();
   const { cluster, drills, router } = getPage();
 
-  /** The probe's id, if this run is part of a probe. Such run ids have the form `probe.ID.INDEX`. */
+  /**
+   * The id of the probe (a series of fault tests of the user's own program) that this run belongs to, if any. The ids
+   * of such runs have the form `probe.ID.INDEX`.
+   */
   const probeId = $derived(/^probe\.([^.]+)/.exec(runId)?.[1]);
   const breadcrumbs = $derived(
     probeId === undefined
@@ -78,7 +81,6 @@
   );
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
-  /** The time axis always spans at least one second. */
   const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
   const turn = $derived(
@@ -177,7 +179,7 @@
 
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
 {#if run}
-  <!-- Use a single scroll area, because in a small window the verdict alone would fill the screen. -->
+  <!-- The verdict scrolls with the rest of the page. If it were fixed at the top, it would fill a small window. -->
   <div class="run" data-testid="verdict">
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
     <Replay bind:this={replay} {run} {atMs} onseek={seek}>

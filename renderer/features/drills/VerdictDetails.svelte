@@ -131,7 +131,7 @@
     height: 10px;
     background: var(--surface-2);
   }
-  /* Keep the minimum width small, so that short phases are not exaggerated. */
+  /* The minimum width is only 1 px, so that short phases do not look longer than they were. */
   i {
     position: absolute;
     inset-block: 0;

@@ -6,7 +6,10 @@
   const { verdict }: { verdict: DrillVerdict } = $props();
 
   const { status, parts, unmet } = $derived(buildVerdictHeadline(verdict));
-  /** Show the drill's lesson only if the drill passed. An incident explains its cause in the details instead. */
+  /**
+   * Show the drill's lesson only if the drill passed. An incident shows no lesson here, because `IncidentReport` shows
+   * it further down the page.
+   */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>
 

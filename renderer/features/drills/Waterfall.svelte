@@ -157,7 +157,7 @@
     position: absolute;
     inset-block: 0;
   }
-  /* The phases differ in fill as well as in color: gray, hatched, outlined or solid. */
+  /* The phases use different borders and fill patterns, so that color is not the only way to tell them apart. */
   i {
     box-sizing: border-box;
     border: 1px solid transparent;

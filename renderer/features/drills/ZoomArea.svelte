@@ -39,8 +39,8 @@
     if (from !== null && isDragging) {
       const [fromMs, toMs] = [from, to].sort((one, other) => one - other).map((place) => Math.round(timeAt(place)));
       if (fromMs !== undefined && toMs !== undefined) onzoom({ fromMs, toMs });
-      // Swallow the click event that ends the drag, so that it does not move the replay cursor. Remove the listener on
-      // a timer, because a drag that ends outside the page fires no click.
+      // Releasing the pointer also fires a click, which would move the replay cursor, so intercept that click. A drag
+      // that ends outside the page fires no click, so a timer removes the listener.
       const swallow = (event: Event): void => event.stopPropagation();
       addEventListener('click', swallow, { capture: true });
       setTimeout(() => removeEventListener('click', swallow, { capture: true }));

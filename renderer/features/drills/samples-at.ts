@@ -2,7 +2,10 @@
 
 import type { DrillSample } from '../../../main/contract/drill-views.ts';
 
-/** Samples are taken ten times per second. A sample older than this is treated as missing data. */
+/**
+ * A sample counts as missing if it is more than this much older than the requested time. Samples are normally 100 ms
+ * apart.
+ */
 const ageMsMax = 300;
 
 /**

@@ -1,6 +1,6 @@
 <!--
-  The journal as a list of sentences, newest first. A burst of related events takes one row, and selecting it shows its
-  details. Runs of routine events are folded.
+  The Events panel, which lists the cluster's events as sentences, newest first. Related events share one row (a
+  burst), and selecting a row shows its details. Consecutive routine events are collapsed.
 -->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
@@ -47,8 +47,8 @@
 
   const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
   /**
-   * The keys of the bursts whose collapsed rows the user has expanded. The row that contains the selected event is
-   * always expanded.
+   * The keys of the collapsed bursts (rows of related events) that the user has expanded. The selected burst is
+   * expanded as well, even if it is not in this set.
    */
   let opened = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(foldRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened));
@@ -165,8 +165,8 @@
         {#if row.kind === 'fold'}
           {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
           <!--
-            This row needs no key handler, because the arrow keys expand a collapsed row when they select one of its
-            events.
+            This row needs no key handler. The arrow keys also move through collapsed events, and selecting one of them
+            expands its row.
           -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div

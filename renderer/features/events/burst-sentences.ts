@@ -126,7 +126,10 @@ function brokerIds(events: readonly JournalEvent[]): readonly number[] {
   return distinct(events.flatMap(({ entry }) => ('brokerId' in entry ? [entry.brokerId] : [])));
 }
 
-/** Returns the names of the consumer groups in the events, followed by the singular (`one`) or plural (`many`) verb. */
+/**
+ * Returns the start of a sentence about the events' consumer groups, such as "Group a is" or "Groups a and b are".
+ * `one` is the singular verb and `many` is the plural verb.
+ */
 function groups(events: readonly JournalEvent[], one = '', many = one): string {
   const ids = [...new Set(events.flatMap(({ entry }) => ('groupId' in entry ? [entry.groupId] : [])))];
   return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${formatList(ids)} ${many}`).trimEnd();

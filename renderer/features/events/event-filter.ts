@@ -45,7 +45,10 @@ export function eventPartitionName(event: JournalEvent): string {
   return 'topic' in entry && 'partition' in entry ? `${entry.topic}-${entry.partition}` : '';
 }
 
-/** Returns the event followed by its chain of causes. The chain ends at a cause that is not in `events`. */
+/**
+ * Returns the event followed by its cause, the cause of that event, and so on. It stops when a cause is missing from
+ * `events`.
+ */
 export function traceEventCauses(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
   const byId = new Map(events.map((each) => [each.id, each]));
   const chain = [event];

@@ -6,8 +6,11 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 const ownEvents = /^(quorum|controller|coordinator|replica|log|node)\./;
 
 /**
- * Returns `broker 3`, or an empty string unless the events concern exactly one broker. An event's source is often not
- * its subject: the active controller records the fencing of another broker.
+ * Returns the broker that the events are about, such as `broker 3`. Returns an empty string if they are not all about
+ * the same broker.
+ *
+ * This is often not the broker that recorded the events. For example, the active controller records the fencing of
+ * another broker.
  */
 export function eventSubjectText(events: readonly Pick<JournalEvent, 'source' | 'entry'>[]): string {
   const subjects = new Set(

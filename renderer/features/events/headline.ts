@@ -35,7 +35,10 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
   unreachable: 'does not answer',
 };
 
-/** `extrapolatedMs` is the time since the engine's last report. */
+/**
+ * Builds the headline for the cluster's current state. `extrapolatedMs` is the time since the last cluster update, and
+ * is added to the reported duration of a write outage.
+ */
 export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterHeadline {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');

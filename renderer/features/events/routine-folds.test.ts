@@ -7,7 +7,10 @@ const started: JournalEntry = { kind: 'process.started', brokerId: 1, pid: 7 };
 const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
 const minor: JournalEntry = { kind: 'broker.registered', brokerId: 1, brokerEpoch: 4 };
 
-/** Lists the rows newest first. An event's key and time are its index in `entries`. */
+/**
+ * Returns the keys of the rows that `foldRoutineEvents` builds, newest first. Each event uses its index in `entries` as
+ * its key and its timestamp.
+ */
 function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: string[] = []): string[] {
   const bursts = entries.map((entry, at): EventBurst => {
     const event = {
@@ -32,6 +35,6 @@ test('collapses the events of cluster startup, except for failures', () => {
   expect(rowsOf([started, started, frozen, started], 2)).toEqual(['3', '2', 'fold-0']);
 });
 
-test('an expanded group of routine events stays expanded when more events join it', () => {
+test('an expanded row of routine events stays expanded after a newer event is added to it', () => {
   expect(rowsOf([minor, minor, minor], -1, ['1'])).toEqual(['fold-0', '2', '1', '0']);
 });

@@ -19,8 +19,8 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 ]);
 
 /**
- * Whether an event is routine enough to collapse. Besides minor events, this includes the elections and registrations
- * before the cluster became ready (`readyWallMs`), because they happen at every start.
+ * Whether an event is routine and may be collapsed. Minor events are routine. So are the events of cluster startup (up
+ * to `readyWallMs`), such as the first elections. Failures are never routine.
  */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
@@ -29,8 +29,9 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 }
 
 /**
- * Builds the event list's rows from `bursts`, which are ordered newest first. A collapsed group of rows is expanded if
- * it contains a burst whose key is in `opened`, so the group stays expanded as new events join it.
+ * Builds the rows of the event list from `bursts`, which must be ordered newest first. Consecutive routine bursts share
+ * one collapsible row. That row is expanded if any of its bursts has a key in `opened`, so it stays expanded when new
+ * bursts are added to it.
  */
 export function foldRoutineEvents(
   bursts: readonly EventBurst[],

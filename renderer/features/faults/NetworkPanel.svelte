@@ -50,7 +50,7 @@
       kind: 'action' as const,
       label,
       hint,
-      // A preset replaces the condition of every link.
+      // Reset the links that the preset does not mention, so that the preset replaces all current network faults.
       run: () => (draft = new Map(links.map((link) => [linkKey(link), wanted.get(linkKey(link)) ?? faultFreeLink]))),
     })),
   );
@@ -66,7 +66,10 @@
     change((link) => ({ ...link, isCut }));
   };
 
-  /** A numeric setting of the selected links. A null value is an empty field. */
+  /**
+   * A number field that edits one setting of the selected links, such as their delay. `value` is null when the field is
+   * empty.
+   */
   type Amount = {
     readonly label: string;
     readonly unit: string;

@@ -1,4 +1,5 @@
-// The error codes that the dialog suggests for each API. The first one is the default, and any other can be typed.
+// The error codes that the "Fail requests" dialog suggests for each API. The first code is the default. The user can
+// also type a code that is not listed.
 
 const coordinatorErrors = ['NOT_COORDINATOR', 'COORDINATOR_NOT_AVAILABLE', 'COORDINATOR_LOAD_IN_PROGRESS'];
 const groupErrors = ['REBALANCE_IN_PROGRESS', 'UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION', ...coordinatorErrors];

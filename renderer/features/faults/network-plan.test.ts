@@ -16,7 +16,7 @@ function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof
   return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), computeLinkCondition(left, link.from, link.to)]));
 }
 
-test("merges both directions of a link into one fault, and assigns a client link's fault to the broker", () => {
+test("planFaults returns one fault for a link that is cut in both directions, and attaches a client link's fault to the broker", () => {
   expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
     clear: [],
     add: [

@@ -1,5 +1,5 @@
-// Computes which faults to add and to clear so that each network link gets its desired condition. Other links keep
-// their current condition.
+// Turns the user's edits in the network editor into the faults to clear and the faults to add. Links that were not
+// edited keep their current condition.
 
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
@@ -25,7 +25,10 @@ export function linkKey({ from, to }: NetworkLink): string {
   return `${from} ${to}`;
 }
 
-/** Returns all directed links between the brokers and the clients, which count as a single endpoint. */
+/**
+ * Returns a directed link for every ordered pair of endpoints. Each broker is an endpoint, and all clients together
+ * form one more.
+ */
 export function allNetworkLinks(brokerIds: readonly number[]): readonly NetworkLink[] {
   const ends: readonly LinkEnd[] = [...brokerIds, 'clients'];
   return ends.flatMap((from) => ends.filter((to) => to !== from).map((to) => ({ from, to })));
@@ -75,8 +78,8 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // Clearing a fault for a changed link also heals every other link that the fault covers. Add the impairment again
-    // for each of those links that should stay as it is.
+    // This link was not edited, but it may share a fault with an edited link. That fault will be cleared, so add it
+    // again for this link alone.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;
@@ -106,6 +109,7 @@ function bothWays(wanted: readonly { readonly link: NetworkLink; readonly what: 
 
 function placeOf({ from, to }: NetworkLink, isBoth: boolean): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
   if (from !== 'clients') return { brokerId: from, peer: to, direction: isBoth ? 'both' : 'out' };
-  // Faults are always attached to a broker, so a link from the clients becomes an inbound fault of that broker.
+  // Every fault belongs to a broker. A fault on the link from the clients to a broker is therefore an inbound fault of
+  // that broker.
   return { brokerId: Number(to), peer: 'clients', direction: isBoth ? 'both' : 'in' };
 }

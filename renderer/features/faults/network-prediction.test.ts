@@ -40,7 +40,7 @@ test('predicts no effects when all links work', () => {
   });
 });
 
-test('the quorum size includes a dead voter but not an added broker', () => {
+test('the quorum majority counts voters that are down, but not brokers that were added as observers', () => {
   const killed = { ...broker(5), process: 'killed' } as BrokerView;
   const added = { ...broker(6), isAdded: true };
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
@@ -53,11 +53,12 @@ test('the quorum size includes a dead voter but not an added broker', () => {
       (link) => draft.get(linkKey(link)) ?? faultFreeLink,
     ).controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
-  // With two of five voters down, a node has a majority only if it reaches the other two running voters.
+  // Voters 4 and 5 are down, so a majority needs all of 1, 2 and 3. With the link between 1 and 3 cut, only voter 2
+  // reaches both of the others.
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 
-test('predicts that an isolated controller is replaced and fenced, and loses its partitions', () => {
+test('predicts that an isolated controller node is replaced, is fenced as a broker, and stops leading its partitions', () => {
   expect(outlook(preset('Isolate the controller'))).toMatchObject({
     controllers: [2, 3],
     keepsController: false,
@@ -68,7 +69,7 @@ test('predicts that an isolated controller is replaced and fenced, and loses its
   });
 });
 
-test('a controller that can receive but not send also loses its majority', () => {
+test('predicts that a controller loses its majority if it can receive but not send', () => {
   expect(outlook(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
 });
 

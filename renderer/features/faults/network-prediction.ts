@@ -13,7 +13,7 @@ export type NetworkPrediction = {
   readonly controllers: readonly number[];
   /** Whether the current controller keeps its majority. */
   readonly keepsController: boolean;
-  /** Brokers whose heartbeats cannot reach the controller. They are fenced when their session expires. */
+  /** Brokers that cannot exchange heartbeats with the active controller. They are fenced when their session expires. */
   readonly fenced: readonly number[];
   /** Number of partitions that get a new leader. */
   readonly moved: number;
@@ -61,7 +61,8 @@ export function predictNetworkEffects(
     canReplicate: isOpen,
   };
   predictEffects(cluster, conditions, (partition, outcome) => {
-    // A partition that has no running leader now is not affected by the network.
+    // Skip partitions that already have no running leader, because the network faults are not the cause of their
+    // outage.
     if (!ids.includes(partition.leader)) return;
     if (outcome.state === 'offline' || outcome.state === 'unknown') {
       counts.leaderless += 1;
