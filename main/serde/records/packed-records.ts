@@ -1,18 +1,20 @@
-// Packs thousands of records into one buffer, because passing an object per record would block the page. Each record
-// consists of its partition, a timestamp flag, the timestamp, the key, the value, the header count and the headers.
-// Numbers are big-endian, and a length of −1 means null. Pure.
+// Packs thousands of records into one buffer. Sending them to another process as one object per record would freeze the
+// UI. Pure.
+//
+// A packed record consists of its partition, a flag for whether it has a timestamp, the timestamp, the key, the value,
+// the header count and the headers. Numbers are big-endian. A partition or length of −1 means null.
 
 import { encodeHeaderName, decodeHeaderName } from '../../core/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 
 export type PackedRecord = {
-  /** Null to partition by key. */
+  /** The partition to write to, or null to choose the partition by key. */
   readonly partition: number | null;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
-  /** Null to use the current time. */
+  /** The record's timestamp, or null to use the current time. */
   readonly timestamp: Timestamp | null;
 };
 
@@ -79,7 +81,10 @@ export class RecordPacker {
   }
 }
 
-/** Keys and values are views into `bytes`. Throws a RangeError if the bytes are malformed. */
+/**
+ * Unpacks the output of a RecordPacker. Keys and values are views into `bytes`, not copies. Throws a RangeError if the
+ * bytes are malformed.
+ */
 export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;

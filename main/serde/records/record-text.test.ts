@@ -22,7 +22,7 @@ function cellsOf(line: string): string[] {
   );
 }
 
-/** Comparing long byte arrays item by item would take most of the test's time. */
+/** Converts a record to a string. Comparing strings is much faster than comparing long byte arrays item by item. */
 const plainly = (record: FileRecord): string =>
   JSON.stringify(Object.entries(record).sort(), (_, part: unknown) =>
     part instanceof Uint8Array ? encodeHex(part) : part,
@@ -47,7 +47,7 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
 const plain = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
 const text = (part: string): Uint8Array => encodeUtf8(part);
 
-test('embeds JSON values unchanged, and writes binary values as Base64 with their decoded form', () => {
+test('embeds a JSON value unchanged, and writes a binary value as Base64 next to its decoded form', () => {
   const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
   expect(formatRecordAsJson(record)).toBe(
     '{"partition":0,"offset":1,"timestamp":"2026-01-01T00:00:00.000Z","key":"1669859068457630241",' +

@@ -1,25 +1,31 @@
 // Converts a record to a JSON line or a CSV line and back, byte for byte. Pure.
 //
-// A JSON line has the members partition, offset, timestamp, key, value and headers. Keys and values are written as:
-// - `null`: a null key or value
-// - `"text"`: UTF-8 text
-// - `{…}`, `[…]`, `1.10`, `true`: that JSON text itself, with its digits, key order and whitespace
-// - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value; an import uses the bytes.
+// A JSON line has the members partition, offset, timestamp, key, value and headers. A key or value has one of these
+// forms:
+// - `null`: a null key or value.
+// - `"text"`: UTF-8 text.
+// - `{…}`, `[…]`, `1.10`, `true`: that JSON text itself, with its digits, key order and whitespace. An export uses this
+//   form only for values that are objects or arrays.
+// - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value. An import uses the bytes.
 //
 // "headers" is `{"h":"w"}`, or `[{"key":"h","value":"w"},…]` if a name is repeated. "timestamp" is ISO 8601, or epoch
 // milliseconds if it is negative or after the year 9999. "timestampType" appears only if it is not CreateTime.
 //
-// CSV has the columns partition, offset, timestamp, timestampType, key, value and headers (as JSON). If a schema was
-// used, the informational columns decodedKey and decodedValue follow. Keys and values are written as:
-// - an empty cell: null
-// - `base64:AP8=`: binary data
-// - a leading apostrophe: the literal text after it
+// CSV has the columns partition, offset, timestamp, timestampType, key, value and headers (as JSON). If the records
+// were decoded, the informational columns decodedKey and decodedValue follow. A key or value cell holds plain text or
+// one of these forms:
+// - an empty cell: null.
+// - `base64:AP8=`: binary data.
+// - a leading apostrophe: the literal text after the apostrophe.
 //
-// The apostrophe escapes the empty string, text that a spreadsheet would evaluate (= + - @, tab, newline) or round
-// (long numbers), and text that starts with one of these markers. It also precedes long numeric timestamps.
+// An export adds the apostrophe to:
+// - the empty string.
+// - text that a spreadsheet would alter, because it starts with = + - @ or whitespace.
+// - numbers and numeric timestamps of 16 or more digits, which a spreadsheet would round.
+// - text that starts with an apostrophe or with `base64:`.
 //
-// Files from earlier versions have no timestampType column. In them, the apostrophe escapes only formulas, and an empty
-// cell is read as null although it may have been an empty string.
+// CSV files from earlier Highwater versions have no timestampType column. In those files the apostrophe escapes only
+// formulas. Their empty cells are read as null, although the original may have been an empty string.
 
 import { encodeBase64, decodeBase64, encodeUtf8, decodeIfReadableText } from '../../core/bytes.ts';
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
@@ -27,15 +33,16 @@ import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { isJson, jsonItems, jsonMembers } from '../json/exact-json.ts';
 
 /**
- * `key` is encoded as in header-name.ts: a byte that is not valid UTF-8 appears in a file as an escape like "\udcff".
+ * A record header. If the name (`key`) contains a byte that is not valid UTF-8, an exported file shows that byte as an
+ * escape such as "\udcff". See header-name.ts.
  */
 export type RecordHeader = { readonly key: string; readonly value: Uint8Array | null };
 
-/** A record as Kafka stores it. Display, search and export all start from this type. */
+/** The contents of a Kafka record, without its partition and offset. */
 export type MessageRecord = {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
-  /** In their original order. Names may repeat. */
+  /** The headers in their original order. Names may repeat. */
   readonly headers: readonly RecordHeader[];
   readonly timestamp: Timestamp;
   readonly timestampType: string;
@@ -50,7 +57,9 @@ export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
   readonly timestamp: Timestamp | null;
 };
 
-/** The key and value as text from the chosen decoder, which is exported next to the raw bytes. */
+/**
+ * A record's key and value as decoded text, such as JSON from Avro. An export writes this text next to the raw bytes.
+ */
 export type DecodedParts = { readonly key?: string | null; readonly value?: string | null };
 
 /** Thrown when text cannot be read as a record. The message names the invalid part. */
@@ -123,13 +132,17 @@ export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedP
 }
 
 /**
- * Whether a CSV header line belongs to a Highwater export. Escape markers in cells are interpreted only in such files.
+ * Whether a CSV header line has the columns of a Highwater export. Only in such a file do a leading apostrophe and the
+ * prefix `base64:` have a special meaning.
  */
 export function isExportHeader(head: readonly string[]): boolean {
   return legacyColumns.every((column) => head.includes(column));
 }
 
-/** Builds a record from the header and the unquoted cells of a line. Throws RecordTextError. */
+/**
+ * Builds a record from one CSV line. `head` holds the column names and `cells` the line's unquoted cells. Throws
+ * RecordTextError if a cell is invalid.
+ */
 export function parseCsvRecord(head: readonly string[], cells: readonly string[]): FileRecord {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
   const isLegacy = !head.includes('timestampType');
@@ -155,14 +168,16 @@ function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: b
   return asJson && canEmbedAsJson(text) ? text : JSON.stringify(text);
 }
 
-/** Arrays and objects are embedded unquoted, unless they span lines or could be mistaken for the Base64 wrapper. */
+/**
+ * Whether a value can be embedded in a JSON line without quotes. It must be a JSON object or array on a single line,
+ * and must not look like the {"base64":"…"} wrapper.
+ */
 function canEmbedAsJson(text: string): boolean {
   return /^(?:\{.*\}|\[.*\])$/.test(text) && !/^\{\s*"base64"/.test(text) && isJson(text);
 }
 
 function oneLine(json: string): string {
-  // Replacing newlines with spaces is safe, because JSON escapes newlines in strings, so raw newlines occur only
-  // between tokens.
+  // This does not change any JSON string, because a newline inside a string is always escaped.
   return json.replace(/[\r\n]+/g, ' ');
 }
 
@@ -179,7 +194,10 @@ export function extractDecodedMember(text: string): string | null {
   return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;
 }
 
-/** Decodes the {"base64":"…"} wrapper. Returns null for any other object, even one with a "base64" member. */
+/**
+ * Returns the bytes of a {"base64":"…"} wrapper, or null if the text is not a valid wrapper. The only other member that
+ * a wrapper may have is "decoded".
+ */
 function unwrapBase64(text: string): Uint8Array | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const [first, ...others] = jsonMembers(text) ?? [];
@@ -230,7 +248,10 @@ function cellOfBytes(bytes: Uint8Array | null): string {
 
 const base64Sign = 'base64:';
 
-/** Escapes text that a spreadsheet would alter, including the full-width formula characters of East Asian locales. */
+/**
+ * Adds a leading apostrophe to text that a spreadsheet or an import would misinterpret. Spreadsheets in East Asian
+ * locales also start a formula at the full-width forms of = + - and @.
+ */
 function guarded(text: string): string {
   const isUnsafe = /^[\s'=+\-@\uff1d\uff0b\uff0d\uff20]/.test(text) || /^\d{16,}(?:\.\d*)?$/.test(text);
   return isUnsafe || text.startsWith(base64Sign) ? `'${text}` : text;
@@ -251,7 +272,7 @@ function csvLine(cells: readonly string[]): string {
   return `${quoted.join(',')}\r\n`;
 }
 
-/** Returns an ISO 8601 date for the years 1970 to 9999, and the raw number otherwise. */
+/** Formats a timestamp as ISO 8601 for the years 1970 to 9999, and as epoch milliseconds otherwise. */
 function formatTimestamp(timestamp: Timestamp): string {
   if (typeof timestamp === 'string') return timestamp;
   const isDate = timestamp >= 0 && timestamp < 253_402_300_800_000;

@@ -56,7 +56,6 @@ function randomBytes(random: Random): Uint8Array | null {
   }
 }
 
-/** Generates a random record, which is the same for the same seed. */
 export function randomRecord(random: Random): RecordWithPosition {
   const names = ['h', 'h', 'trace-id', '2', '1', '__proto__', 'key', '', 'Z\udcfcrich'];
   const timestamps = [

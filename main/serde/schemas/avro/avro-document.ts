@@ -32,7 +32,7 @@ function parsed(texts: readonly string[]): readonly AvroType[] {
   }
 }
 
-/** Collects the named types that a schema uses, including itself. */
+/** Collects the named types (records, enums and fixed types) in a schema, including the root type if it has a name. */
 function typesIn(root: AvroType): ReadonlySet<AvroType> {
   const found = new Set<NamedAvroType>();
   const waiting = [root];

@@ -1,6 +1,6 @@
-// Converts Avro bytes to editable JSON. The Avro decoder normally omits union branch names, but two branches can look
-// the same, such as a string and an enum, or two records with the same fields. Such values are wrapped in their branch
-// name. Pure.
+// Converts Avro bytes to JSON that a user can edit and produce again. Union values normally appear without their branch
+// name. That is ambiguous if two branches look the same in JSON, such as a string and an enum. If the encoder would
+// pick a different branch for such a value, the JSON includes the branch names. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';
@@ -11,8 +11,8 @@ import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 
 /**
- * Returns a function that decodes Avro bytes to JSON which encodes back to the same value. That function returns null
- * if the bytes do not match the schema.
+ * Returns a function that decodes Avro bytes to JSON, or to null if the bytes do not match the schema. Encoding that
+ * JSON gives the same Avro value again.
  */
 export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [

@@ -41,23 +41,26 @@ const enumAttributes = new Set([...typeAttributes, 'default']);
 const fieldAttributes = new Set(['default', 'doc', 'name', 'order', 'type', 'aliases']);
 const orders = ['ascending', 'descending', 'ignore'];
 /**
- * The valid Avro names: ASCII only for newly registered schemas, and any Unicode letter for schemas that older
- * registries accepted.
+ * The patterns for Avro names. A newly registered schema must use ASCII names. An existing schema may use any Unicode
+ * letter, because older registries accepted that.
  */
 const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_]*$/u];
 const sizeMax = 2 ** 31 - 1;
 
 export type AvroParserOptions = {
   /**
-   * Whether to apply the strict rules for newly registered schemas. Older schemas may have invalid defaults and
-   * namespaces such as com.my-shop.
+   * Whether the schema is being registered now, and must therefore follow the strict rules. An existing schema may have
+   * invalid defaults, or a namespace such as com.my-shop.
    */
   readonly isNew: boolean;
-  /** Accepts any name and duplicate type definitions. Used for decoding messages. */
+  /**
+   * If true, the parser accepts invalid names and duplicate types. Set when a schema is only used to decode or encode
+   * messages.
+   */
   readonly isLenient?: boolean;
 };
 
-/** Parses schemas in sequence. Each may use the types defined by earlier ones. */
+/** Parses Avro schemas one after another. A schema may use the types that earlier schemas defined. */
 export class AvroParser {
   readonly #types = new Map<string, NamedAvroType>();
   readonly #rules: AvroParserOptions;
@@ -69,7 +72,9 @@ export class AvroParser {
     this.#rules = rules;
   }
 
-  /** Throws InvalidSchema, or JsonProblem if the text is not JSON. */
+  /**
+   * Parses one schema. Throws JsonProblem if the text is not JSON, and InvalidSchema if it is not a valid Avro schema.
+   */
   parse(text: string): AvroType {
     const type = this.#read(text);
     this.#resolve();
@@ -109,7 +114,7 @@ export class AvroParser {
       throw new InvalidSchema('this is an Avro protocol: use the list in its "types" as the schema');
     }
     if (type === undefined) throw new InvalidSchema(`"type" is missing in ${shortened(schema)}`);
-    // {"type": {"type": "long"}} and {"type": ["null", "long"]} are equivalent to the inner type.
+    // Unwrap a nested type: {"type": {"type": "long"}} means the same as {"type": "long"}.
     if (typeof type !== 'string') return this.#type(type, space);
     if (isPrimitiveName(type)) return { kind: type, properties: propertiesOf(schema, typeAttributes) };
     switch (type) {
@@ -271,7 +276,10 @@ function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): AvroPrope
   return new Map([...schema].filter(([key]) => !known.has(key)));
 }
 
-/** Java accepts quoted floating-point defaults such as "1.5", "NaN" and "Infinity". */
+/**
+ * Returns a field's default value. Like Avro's Java library, it accepts a float or double default in quotes, such as
+ * "1.5" or "NaN".
+ */
 function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
   const value = field.get('default');
   if (typeof value !== 'string' || (type.kind !== 'float' && type.kind !== 'double')) return value;
@@ -280,7 +288,10 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
   return Number.isFinite(number) ? new JsonNumber(formatJavaDouble(number)) : value;
 }
 
-/** Java identifies a union branch by its name, or by its kind if it has no name. */
+/**
+ * Returns the name that must be unique within a union. As in Avro's Java library, this is the name of a named type, and
+ * otherwise the kind of type, such as "array".
+ */
 function nameInUnion(branch: AvroType, schema: Json | undefined): string {
   if (branch.kind === 'reference') return String(schema);
   return 'name' in branch ? fullName(branch.name) : branch.kind;

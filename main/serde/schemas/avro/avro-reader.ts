@@ -15,8 +15,8 @@ const blocksItemsMax = 1_000_000;
 const depthMax = 200;
 
 /**
- * Selects which union values are wrapped in their type name, as in Avro's JSON encoding: {"string": "text"}. `alike`
- * wraps only the values of branches that look the same as another branch in JSON.
+ * Selects which union values are wrapped in their branch name, as in {"string": "text"}. With `alike`, a value is
+ * wrapped only if another branch of its union has the same JSON type.
  */
 type NamedBranches = 'none' | 'alike' | 'all';
 
@@ -31,8 +31,8 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
 }
 
 /**
- * Like `createAvroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has
- * none.
+ * Like `createAvroReader`, but wraps a union value in its branch name if the branch would otherwise be ambiguous.
+ * Returns null if the schema has no ambiguous union.
  */
 export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
@@ -40,7 +40,10 @@ export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
   return compiler.hasNamed ? readEntireValue(read) : null;
 }
 
-/** Like `createAvroReader`, for values that follow each other, as in a container file. */
+/**
+ * Returns a function that decodes the next Avro value from a ByteReader. Use it for consecutive values, as in an Avro
+ * container file.
+ */
 export function createAvroSequenceReader(type: AvroType): Read {
   return new Compiler('none').compile(type);
 }
@@ -81,8 +84,8 @@ class Compiler {
   readonly #named: NamedBranches;
   hasNamed = false;
   /**
-   * The decode function of each record type. A record can contain itself, so a recursive reference looks up the
-   * function only when it decodes a value.
+   * The decode function of each record type, so that a recursive type is compiled only once. `read` is null while the
+   * type is being compiled.
    */
   readonly #records = new Map<AvroType, { read: Read | null }>();
 
@@ -196,8 +199,8 @@ function primitiveReader(type: AvroPrimitiveType): Read {
 }
 
 /**
- * Converts the number of a date, time or timestamp logical type to a TimeValue. Returns the raw number if it is outside
- * the range of dates, or if a time of day is outside one day.
+ * Converts the stored number of a date, time or timestamp to a TimeValue. Returns the number itself if it is not a
+ * valid date or time of day.
  */
 export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
@@ -208,7 +211,10 @@ export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, {
   return new TimeValue(logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1));
 }
 
-/** Reads counted blocks up to the empty one. A negative count is followed by the block's size in bytes. */
+/**
+ * Reads the blocks of an Avro array or map and calls `take` for each item. Each block starts with its item count, and a
+ * count of 0 marks the end. A negative count is followed by the block's size in bytes.
+ */
 function forEachInBlocks(reader: ByteReader, take: () => void): void {
   let total = 0;
   for (;;) {

@@ -50,7 +50,7 @@ export type AvroField = {
   readonly properties: AvroProperties;
 };
 
-/** `space` is the namespace, or '' if there is none. */
+/** The name of an Avro type. `space` is the namespace, or '' if there is none. */
 export type AvroName = { readonly name: string; readonly space: string };
 
 export function parseAvroName(given: string, space: string): AvroName {

@@ -35,7 +35,7 @@ test.each([
   expect(hexOf(schema, json)).toBe(hex);
 });
 
-test('writes the default for an omitted field, or null if it is nullable', () => {
+test('writes the default for an omitted field, and null for an omitted nullable field without a default', () => {
   const schema = record(
     { name: 'a', type: 'int', default: 7 },
     { name: 'b', type: 'bytes', default: '\u00ff0x' },
@@ -88,11 +88,11 @@ test.each([
     '{"e":"C"}',
     'e: one of A, B is needed, not "C"',
   ],
-])('%j rejects %s: %s', (schema, json, message) => {
+])('the schema %j rejects the value %s with the error: %s', (schema, json, message) => {
   expect(() => write(schema, json)).toThrow(message);
 });
 
-test('accepts quoted longs, bytes as characters, and times with zone offsets', () => {
+test('accepts a long in quotes, bytes as one character per byte, and a time with a zone offset', () => {
   expect(hexOf('long', '"9007199254740993"')).toBe('8280808080808020');
   expect(hexOf('bytes', '"\\u00ffA"')).toBe('04ff41');
   const millis = { type: 'long', logicalType: 'timestamp-millis' };

@@ -52,7 +52,10 @@ class AmbiguousBranch extends ValueProblem {
 class AvroWriter {
   readonly out = new ByteWriter();
   readonly #tracker = new PathTracker();
-  /** Set while writing a schema default, which encodes bytes as characters 0 to 255 and ignores logical types. */
+  /**
+   * True while a field's default value is being written. In a default, bytes are given as the characters 0 to 255, and
+   * logical types do not apply.
+   */
   #isDefault = false;
 
   write(type: AvroType, value: Json): void {
@@ -133,8 +136,8 @@ class AvroWriter {
     for (const [position, index] of fitting.entries()) {
       const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
-      // After a match, also try the next candidate branch if it is a record type. Only record types can be ambiguous,
-      // and they are listed first. A default value always uses the first branch that it matches.
+      // A value can match several record types of a union, so keep trying while the next candidate is a record type. A
+      // field's default value is never ambiguous: it uses the first branch that matches.
       const hasRival = !this.#isDefault && isRecord(branches[fitting[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasRival) return;
       if (problem === null) written.set(index, this.out.writtenFrom(start));
@@ -164,7 +167,7 @@ class AvroWriter {
     this.write(branch, value);
   }
 
-  /** Writes one counted block, followed by the empty block that ends the collection. */
+  /** Writes an Avro array or map as a single block of `count` items, followed by the count 0 that marks the end. */
   #block(count: number, write: () => void): void {
     if (count > 0) {
       this.out.zigzag(count);
@@ -224,7 +227,7 @@ class AvroWriter {
 
   #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
     const time = logical !== null && typeof value === 'string' ? this.#parseLogicalTime(logical, value) : null;
-    // Other tools quote long numbers so that JavaScript does not round them.
+    // Accept an integer in quotes too. Other tools quote large integers so that JavaScript does not round them.
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const integer = time ?? parseInteger(text) ?? this.#fail(describeExpectedValue(logical), value);
     const bits = kind === 'int' ? 32 : 64;
@@ -233,8 +236,8 @@ class AvroWriter {
   }
 
   /**
-   * Parses a date or time into the units of the logical type. Returns null if the text is not a date or time, in which
-   * case it may be the raw number.
+   * Parses a date or time and returns it in the unit of the logical type, such as days or milliseconds. Returns null if
+   * the text is not a date or time.
    */
   #parseLogicalTime(logical: LogicalType, text: string): bigint | null {
     if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;

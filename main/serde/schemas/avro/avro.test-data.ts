@@ -1,4 +1,5 @@
-// Random Avro schemas covering all types, with values in the readers' JSON form, for round-trip tests.
+// Generates random Avro schemas and matching JSON values for round-trip tests. The values are in the form that the Avro
+// decoder prints.
 
 import { encodeBase64, encodeHex } from '../../../core/bytes.ts';
 
@@ -65,7 +66,7 @@ class Maker {
     };
   }
 
-  /** Uses only branches that are distinguishable in JSON. */
+  /** Generates a union whose branches all look different in JSON. */
   #union(depth: number): RandomType {
     const text = this.#pick([
       () => ({ schema: 'string', value: () => this.#text() }),

@@ -1,4 +1,5 @@
-// Represents union values in JSON so that the writer selects the intended branch. Pure.
+// Converts between a union branch that the user chose and the JSON that makes the Avro encoder select that branch.
+// Pure.
 
 import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
@@ -20,7 +21,10 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
   return chosen.length === 1 && chosen[0] === index ? value : new Map([[branchName(branch), value]]);
 }
 
-/** Returns the branch that the writer would choose and the unwrapped value, or null if no branch matches. */
+/**
+ * Returns the union branch that the Avro encoder would choose for a value, and the value without any branch name around
+ * it. Returns null if no branch matches.
+ */
 export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [index] = writableBranches(branches, value);
   return index === undefined ? unwritableBranch(branches, value) : { index, value };
@@ -32,8 +36,8 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
 }
 
 /**
- * Picks the union branch for a value that no branch can encode as it is: the branch that the value is wrapped in by
- * name, or else the most likely branch for an incomplete value.
+ * Picks a union branch for a value that no branch can encode directly. A value such as {"int": 5} gets the branch that
+ * it names. Any other value gets the most likely branch.
  */
 function unwritableBranch(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [first] = candidateBranches(branches, value);

@@ -32,7 +32,7 @@ const ofNumbers: Readonly<Record<string, LogicalType>> = {
 
 /**
  * The logical types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
- * timestamps have no time zone, because it writes columns that have one as ISO 8601 strings.
+ * timestamps are local times. It writes a column with a time zone as an ISO 8601 string instead.
  */
 const ofConnectNumbers: Readonly<Record<string, LogicalType>> = {
   'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },

@@ -15,8 +15,9 @@ export function candidateBranches(branches: readonly AvroType[], value: Json): r
 }
 
 /**
- * Returns the best matches for the value among the `writable` union branches. More than one result means that several
- * records match equally well. A record whose fields are all given is a better match than one that needs defaults.
+ * Returns the indexes of the union branches that match a value best. `writable` lists the branches that can encode it.
+ * A record type with all its fields given is a better match than one that needs defaults. Several results mean that
+ * several record types match equally well.
  */
 export function findBestMatchingBranches(
   branches: readonly AvroType[],
@@ -35,7 +36,7 @@ export function findBestMatchingBranches(
   return (complete.length > 0 ? complete : records).map(({ index }) => index);
 }
 
-/** Unwraps a value like {"shop.Order": …} or {"string": …}. Returns null if no branch has that name. */
+/** Unwraps a union value that names its branch, such as {"string": "text"}. Returns null for any other value. */
 export function unwrapNamedBranch(
   branches: readonly AvroType[],
   value: Json,
@@ -48,7 +49,9 @@ export function unwrapNamedBranch(
   return null;
 }
 
-/** Whether another branch has the same JSON representation, so that only the branch name distinguishes them. */
+/**
+ * Whether another branch of the union has the same JSON type. For example, a string and an enum are both JSON strings.
+ */
 export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[]): boolean {
   return branches.some((other) => other !== branch && jsonKindOf(other) === jsonKindOf(branch));
 }
