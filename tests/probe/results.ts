@@ -12,8 +12,10 @@ export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
 export type Run = {
   readonly service: string;
   /**
-   * The kind of run: `probe` probes the service, `drill` runs the drill that the probe saved against the same service,
-   * and `fixed-drill` runs that drill against the fixed version of the service.
+   * The kind of run:
+   * - `probe` runs `highwater probe` on the service. If the probe finds a defect, it saves a drill that reproduces it.
+   * - `drill` runs the saved drill against the same service.
+   * - `fixed-drill` runs the saved drill against the corrected version of the service.
    */
   readonly kind: 'probe' | 'drill' | 'fixed-drill';
   readonly isLoaded: boolean;
@@ -23,7 +25,7 @@ export type Run = {
 
 export type Observation = {
   readonly verdict: Verdict;
-  /** The probe's findings, or the reason why the verdict is `undecided`. */
+  /** A one-line summary of the result, such as the probe's findings or an error message. */
   readonly detail: string;
   /** An explanation of why the result is incorrect, or null if it is correct. */
   readonly wrong: string | null;
@@ -45,8 +47,8 @@ export function appendResult(file: string, result: RunResult): void {
 }
 
 /**
- * Returns an explanation if a probe's verdict contradicts the service's known behavior (`truth`), and otherwise null.
- * An `undecided` verdict never counts as wrong.
+ * Returns an explanation if a probe's verdict is `error` or contradicts the service's known behavior (`truth`).
+ * Otherwise returns null. An `undecided` verdict never counts as wrong.
  */
 export function findWrongVerdict(truth: Service['truth'], verdict: Verdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';

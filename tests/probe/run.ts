@@ -69,8 +69,8 @@ async function prepare(service: Service): Promise<void> {
 type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
 
 /**
- * Lists the runs to perform for a service. Runs of the saved drill are included only after a probe has reported the
- * service as broken.
+ * Lists the runs to perform for a service. Once a probe has found the defect of a defective service, the list also
+ * includes runs of the drill that the probe saved.
  */
 function listJobs(own: PreparedService): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
@@ -100,14 +100,11 @@ function listJobs(own: PreparedService): Job[] {
 
 /**
  * The names of the services that have a run in progress. Runs of one service must not overlap, because they share a
- * database.
+ * working directory and any database.
  */
 const busy = new Set<string>();
 
-/**
- * Picks the next run. Every service's first run comes before any second run, so that a campaign that is stopped early
- * still covers many services.
- */
+/** Picks the pending run with the lowest run number, so that even an interrupted campaign covers many services. */
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);
   return [...prepared.values()]

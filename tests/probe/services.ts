@@ -11,22 +11,24 @@ export type Service = {
   /** The options of `highwater probe`. */
   readonly options: readonly string[];
   /**
-   * The service's known behavior: `sound` is correct, and `weak` has a defect that the probe should find. With an
-   * `untestable` service, the probe cannot inject the selected faults, so the only correct verdict is `undecided`.
+   * The service's known behavior:
+   * - `sound`: the service is correct.
+   * - `weak`: the service has a defect that the probe should find.
+   * - `untestable`: the probe cannot test the service, and must report `undecided`.
    */
   readonly truth: 'sound' | 'weak' | 'untestable';
   /** A short description for the report. */
   readonly about: string;
-  /**
-   * The name of the corrected version of this service. That version must pass the drill that a probe of this service
-   * saves.
-   */
+  /** The name of the service that fixes this service's defect. The drill that reproduces the defect must pass on it. */
   readonly fixedBy?: string;
-  /** A cause that must be among the probe's findings. */
+  /** If the probe reports the service as broken, one of its findings must have this cause. */
   readonly cause?: string;
   /** A pattern that the probe's output must contain. */
   readonly prints?: RegExp;
-  /** The minimum number of runs. All runs of a service share one directory and one database. */
+  /**
+   * The minimum number of probes, even if `--runs` is lower (but not 0). It lets a later probe run on the data that an
+   * earlier one left behind.
+   */
   readonly runsMin?: number;
 };
 

@@ -14,7 +14,6 @@ import { findFreePort } from './postgres.ts';
 import { findWrongVerdict, type Observation, type Run, type Verdict } from './results.ts';
 import { fixedPort, type Service } from './services.ts';
 
-/** A service that is ready to run. */
 export type PreparedService = {
   readonly service: Service;
   readonly command: readonly string[];
@@ -33,14 +32,14 @@ type Finished = {
 type SavedDrill = { programs: Record<string, { command: readonly string[]; env?: Record<string, string> }> };
 
 const verdictsByExitCode: Readonly<Record<number, Verdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
-/** A command that runs longer than this counts as hanging. */
+/** A probe or drill that runs longer than this is killed. */
 const runMsMax = 60 * 60_000;
 const exitPatienceMs = 10_000;
 
 const fileOf = ({ directory }: PreparedService, { kind, isLoaded, number }: Run, extension: string): string =>
   join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
 
-/** Returns the drill that a probe has saved, or null if it saved none. */
+/** Returns the path of the drill file that a probe saved, or null if it saved none. */
 export function findSavedDrill(prepared: PreparedService, probe: Run): string | null {
   const file = fileOf(prepared, probe, 'yaml');
   return existsSync(file) ? file : null;
@@ -109,7 +108,8 @@ export async function runDrill(
   }
   const finished = await runHighwater(prepared, run, ['drill', 'run', file, '--json'], signal);
   const { survivors } = finished;
-  // A drill that could not finish also exits with code 1, but that does not count as reproducing the service's defect.
+  // Exit code 1 can also mean that the drill could not finish. The report then has a `failure`, and the run does not
+  // count as reproducing the service's defect.
   const failure =
     finished.verdict === 'error'
       ? finished.stderr
@@ -158,8 +158,8 @@ async function runHighwater(
 }
 
 /**
- * Returns the number of processes that are still running after a run has ended. They are identified by their working
- * directory, which can be read only on Linux.
+ * Counts the processes that a run has left behind in `directory`, after giving them time to exit. The pids in `earlier`
+ * existed before the run and are ignored. Always returns 0 on systems other than Linux.
  */
 async function countSurvivors(directory: string, earlier: readonly string[]): Promise<number> {
   const count = (): number => listProcessesIn(directory).filter((pid) => !earlier.includes(pid)).length;

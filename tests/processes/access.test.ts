@@ -1,5 +1,5 @@
-// Tests ACLs on real brokers: entries created with kafkajs, denial of other principals, the cluster's own internal
-// traffic, and settings that would lock the nodes out.
+// Tests ACLs on real brokers. An ACL must allow only its own principal, replication must keep working, and the cluster
+// must refuse a configuration that would lock out its own nodes.
 
 import kafkajs, { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import { eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts'
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
-// Node's CommonJS interop does not detect these as named exports.
+// These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -104,7 +104,7 @@ test('ACLs survive a broker kill and restart', async () => {
   await own.disconnect();
 });
 
-test('refuses to start when super.users would lock the nodes out', async () => {
+test('the cluster refuses to start if super.users omits the principal of its own nodes', async () => {
   const failed = await runHighwaterCli(
     'up',
     '--ephemeral',

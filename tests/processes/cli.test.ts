@@ -97,7 +97,7 @@ test('a cluster keeps its number of log directories on restart and refuses a low
   expect(fewer.code).toBe(1);
   expect(fewer.stderr).toContain('2 log directories each');
   const resumed = await up('--data', data);
-  // Kafka locks every log directory in use, so both must have a lock file.
+  // As in Kafka, the broker locks every log directory that it uses, so both directories must have a lock file.
   for (const path of paths) expect(existsSync(join(path, '.lock'))).toBe(true);
   expect(await resumed.down()).toBe(0);
 });
@@ -204,7 +204,7 @@ test('a stale lock whose pid now belongs to another program does not block the d
   expect((await up('--data', data)).ready.clusterId).toBe(cluster.ready.clusterId);
 });
 
-test('up refuses another cluster’s directory, names both cluster ids and changes no file', async () => {
+test('up refuses a log directory that has another cluster id, names both ids, and leaves meta.properties unchanged', async () => {
   const data = directory();
   const first = await up('--data', data, '--brokers', '1');
   await first.down();
@@ -298,7 +298,7 @@ test.each([
   expect(await runHighwaterCli(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
 });
 
-test('the control port serves requests and subscriptions, and a subscriber does not delay the shutdown', async () => {
+test('a client can send requests and subscribe through the control port, and does not keep the cluster from shutting down', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');
   const { request, subscribe, closed } = await connectToRunningCluster(cluster.ready.dataDir);
   const created = new Promise((resolve) =>

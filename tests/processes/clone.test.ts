@@ -1,4 +1,4 @@
-// Clones a real cluster through a user who may only read and describe.
+// Tests `highwater clone` on a real cluster, logged in as a user who has only read and describe permissions.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -129,7 +129,7 @@ test('clone never overwrites an existing directory or file, and requires confirm
   expect(existsSync(inScratch('new'))).toBe(false);
 });
 
-test('a clone whose copying was killed refuses to start, and repeating the command completes it @extended', async () => {
+test('a clone that was killed while copying refuses to start, and running the clone command again completes it @extended', async () => {
   const dataDir = inScratch('killed');
   const args = ['clone', ...asReader, '--to', dataDir, '--topics', 'wide', '--records', 'all', '--yes'];
   const child = spawn(process.execPath, [cliPath, ...args, '--rate', '0.005'], { stdio: 'ignore' });

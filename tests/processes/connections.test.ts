@@ -1,5 +1,5 @@
-// Connects to a separate cluster over SASL_SSL as an external cluster. Tests its view, changes made through it, events
-// derived from polling, and refused operations.
+// Tests the app's connection to an external cluster, using a second Highwater cluster over SASL_SSL. Covers the cluster
+// view, changes made through the connection, events derived from polling, and refused operations.
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -58,7 +58,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('an external cluster’s view matches the local view, except for data that Kafka hides from clients', async () => {
+test('the view of an external cluster shows its brokers, quorum and partitions, but no process details', async () => {
   const seen = await view();
   expect(seen).toMatchObject({ clusterId: theirs.ready.clusterId, state: 'ready', dataDir: null, profile: null });
   expect(seen.external?.gaps).toEqual([]);
@@ -114,7 +114,7 @@ test('an external group is shown with its lag, and its offsets can be reset afte
   await eventually('it is empty', async () => (await handlers['groups.previewReset'](reset)).blocked === null);
   expect(await handlers['groups.previewReset'](reset)).toMatchObject({ readAgain: 5, skipped: 0 });
   await handlers['groups.reset'](reset);
-  // The cluster view must reflect the offset reset immediately, without waiting for its next poll of the cluster.
+  // The lag must reflect the offset reset immediately, without waiting for the next poll of the cluster.
   const lag = async () => (await view()).groups.find(({ groupId }) => groupId === 'billing')?.totalLag;
   expect(await lag()).toBe(5);
   const change = await handlers['groups.lastOffsetChange']({ groupId: 'billing' });
@@ -161,7 +161,7 @@ test('a read-only connection allows reads and refuses changes', async () => {
   }
 });
 
-test('a read-only registry receives no change requests, while cluster changes remain allowed', async () => {
+test('schema changes are refused if the registry connection is read-only, but topic changes are still allowed', async () => {
   const asked: string[] = [];
   const server = createServer((request, response) => {
     asked.push(`${request.method} ${request.url}`);

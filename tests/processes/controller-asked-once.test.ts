@@ -13,7 +13,7 @@ import { RawClient } from '../support/raw-client.ts';
 
 const adminCount = 8;
 const topicsEach = 50;
-/** One in this many held responses is dropped. */
+/** Every fifth response that the test holds back is dropped instead of delayed. */
 const lostOneIn = 5;
 
 let cluster: TestCluster | null = null;
@@ -64,7 +64,7 @@ async function holdAnswers(
   await requestRunningCluster(dataDir, 'fault.clearAll', {});
 }
 
-test('a forwarded admin request returns its true outcome or an unknown-outcome error, not the result of a retry', async () => {
+test('a forwarded admin request is not retried: the client gets its true outcome, or an error that leaves the outcome unknown', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;
@@ -83,7 +83,8 @@ test('a forwarded admin request returns its true outcome or an unknown-outcome e
   const counts = { late: 0, lost: 0 };
   const trouble = holdAnswers(ready.dataDir, controller, counts, () => isDone);
   const admins: TopicAdminWorkload[] = [];
-  // A fast machine finishes the first round before enough responses have been held, so more rounds may follow.
+  // Run extra rounds of requests until more than five responses have been delayed. A fast machine finishes the first
+  // round sooner than that.
   for (let topics = topicsEach; admins.length === 0 || counts.late <= 5; topics = 5) {
     const round = senders.map((send, index) => new TopicAdminWorkload(send, `admin-${admins.length + index}`));
     admins.push(...round);

@@ -97,7 +97,7 @@ async function read(request: Bridge['request'], topic: string) {
     });
 }
 
-test('copies the newest committed records unchanged, translates group offsets, and overrides topic configs that would alter the records', async () => {
+test('copies the newest committed records unchanged, translates group offsets, and keeps old records from expiring', async () => {
   const configs = { 'retention.ms': String(hourMs), 'message.timestamp.type': 'LogAppendTime' };
   await seed('slice', orders(20), configs);
   const before = await read(source, 'slice');
@@ -166,8 +166,7 @@ test('reads no faster than the rate limit', async () => {
   await seed('limited', Array<string>(150).fill('x'.repeat(1000)));
   const startedMs = performance.now();
   await copyRecords(optionsFor('limited', { bytesPerSecond: 250_000 }));
-  // The first read returns up to 100 records (100 KB). The next read must wait until the average rate has dropped to
-  // the limit, which takes 400 ms.
+  // The first read returns up to 100 records (100 KB). At 250 KB per second, the second read must wait for 400 ms.
   expect(performance.now() - startedMs).toBeGreaterThan(350);
 });
 
@@ -188,8 +187,8 @@ test('a schema id is translated to the id of the same schema in the target', asy
   await seed('payments', [value]);
 
   const sides = { source: { request: source, topic: 'payments' }, target: { request: target, topic: 'payments' } };
-  // The key is an 8-byte integer whose first five bytes look like Confluent's framing for schema id 2. It must be left
-  // unchanged.
+  // The key is an 8-byte integer that happens to start like a Confluent wire-format header with schema id 2. The
+  // translation must leave the key unchanged.
   const record = { partition: 0, key: Uint8Array.of(0, 0, 0, 0, 2, 9, 9, 9), value, headers: [], timestamp: null };
   const translate = () => new SchemaTranslator({ ...sides, registers: false }).translate(record);
   expect(await translate()).toMatch(/target’s registry does not have/);

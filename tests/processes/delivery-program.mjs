@@ -1,8 +1,8 @@
-// Copies the numbers in one topic to another with one of three delivery semantics. It kills itself halfway through the
-// batch that contains DIE_AT, and runs as a separate process so that the crash is real.
+// Copies numbered records from one topic to another with at-most-once, at-least-once or exactly-once semantics. The
+// program kills itself halfway through the batch that contains the number DIE_AT.
 //
-// It does no error recovery: an unrecoverable client error exits with code 1 and the caller restarts it. Exactly-once
-// programs are run this way, because the new process fences the old one and resumes from the committed offsets.
+// After an unrecoverable client error, it exits with code 1 and the test restarts it. This is safe for exactly-once
+// copying: the new process fences the old producer and resumes from the committed offsets.
 //
 // Usage: delivery-program.mjs BOOTSTRAP SEMANTICS INPUT OUTPUT COUNT DIE_AT|-1
 
@@ -17,8 +17,8 @@ function giveUp(error) {
   process.exit(1);
 }
 
-// kafkajs can reject a promise for a broken connection just before it attaches a handler. That must not end the
-// program.
+// When a connection breaks, kafkajs can reject a promise before it has attached a handler. Ignore such rejections,
+// which would otherwise end the program.
 process.on('unhandledRejection', () => undefined);
 
 const [, , bootstrap = '', semantics = '', input = '', output = '', count = '0', dieAt = '-1'] = process.argv;
@@ -78,8 +78,8 @@ let doing = 'connecting';
 const patience = setTimeout(() => giveUp(new Error(`nothing for ${patienceMs} ms, while ${doing}`)), patienceMs);
 
 /**
- * Checks whether the previous process had already copied the last number before it died. If so, this process would wait
- * forever for another batch.
+ * Returns true if an earlier process has already committed the whole input. Without this check, the program would wait
+ * for a batch that never arrives.
  */
 async function isAllCopied() {
   const admin = kafka.admin();
@@ -90,7 +90,7 @@ async function isAllCopied() {
       await admin.disconnect();
       return committed?.partitions.some(({ offset }) => Number(offset) === Number(count)) === true;
     } catch (error) {
-      // A new coordinator returns an error while it loads, and kafkajs does not retry this call.
+      // Retry the request. kafkajs does not retry it when a new coordinator is still loading its offsets.
       doing = `asking for the committed offsets: ${error.message}`;
       await pause(100);
     }
@@ -114,8 +114,8 @@ async function copyAll() {
       eachBatch: async ({ batch, resolveOffset, heartbeat }) => {
         patience.refresh();
         doing = `copying ${batch.firstOffset()}..${batch.lastOffset()}`;
-        // The outcome of a partly failed copy is unknown. Exit, and let the next process resume from the committed
-        // offsets.
+        // If copying fails, some of the batch may have been written. Exit, so that the next process resumes from the
+        // committed offsets.
         await copy(batch.messages.map(asMessage), String(Number(batch.lastOffset()) + 1), batch.partition).catch(
           giveUp,
         );

@@ -1,4 +1,4 @@
-// The demo workload on real brokers: it never writes to a topic that it did not create, and it recovers from faults.
+// Tests the demo workload on real brokers. It must not write to a user's topic, and it must recover from faults.
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -35,7 +35,7 @@ test('the demo does not write to a user’s topic named orders', async () => {
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('the demo workload reuses its own orders topic, unless a user’s consumer group has the same id as the demo’s group', async () => {
+test('the demo reuses its own topic and group, but picks other names if a user’s group has taken its group id', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -62,13 +62,14 @@ test('a workload that is stopped while starting joins no group', async () => {
   expect((await admin.listGroups()).groups).toEqual([]);
 });
 
-test('the demo workload resumes writing when the broker that led all its partitions stays cut off from the controller', async () => {
+test('the demo resumes writing while the former leader of all its partitions is still cut off from the controller', async () => {
   const engine = await start({ brokers: 3 });
   const { handlers } = engine.api();
   const workload = () => engine.view().workload;
   await engine.startWorkload(100);
   await handlers['workload.stop']({});
-  // Restarting the other brokers leaves broker 1 as the only leader, so the producer has no reason to contact them.
+  // Restart brokers 2 and 3, so that broker 1 leads every partition and the producer has no reason to contact the
+  // others.
   for (const brokerId of [2, 3]) {
     await handlers['broker.stop']({ brokerId });
     await handlers['broker.start']({ brokerId });
@@ -95,8 +96,8 @@ test('every record that the demo counts as acknowledged is in the log after a le
   const workload = () => engine.view().workload;
   await engine.startWorkload(1000);
   await eventually('orders are written', () => workload().acknowledged > 0);
-  // Pause one leader, so that its partitions of a batch fail only after the other leaders have acknowledged their
-  // partitions.
+  // Freeze a broker that is not the active controller. A send then succeeds on the other brokers' partitions before it
+  // fails on the frozen broker's partitions.
   const brokerId = engine.view().quorum.leaderId === 1 ? 2 : 1;
   await handlers['broker.pause']({ brokerId });
   await eventually('writes stall', () => (workload().unavailableForMs ?? 0) > 2000);

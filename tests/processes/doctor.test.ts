@@ -52,7 +52,7 @@ test('a wrong password fails at the SASL stage after a single attempt', async ()
   expect(report.steps.filter(({ outcome }) => outcome === 'failed')).toHaveLength(1);
 });
 
-test('advises a client without credentials which SASL mechanisms the listener accepts', async () => {
+test('doctor lists the listener’s SASL mechanisms in its advice to a client without credentials', async () => {
   const authority = join(cluster.ready.dataDir, 'highwater', 'tls', 'ca.pem');
   const where = ['--bootstrap', cluster.ready.securedBootstrap ?? '', '--protocol', 'SSL', '--ca', authority];
   const { report } = await doctor(...where);
@@ -60,7 +60,7 @@ test('advises a client without credentials which SASL mechanisms the listener ac
   expect(report.steps.at(-1)?.advice).toContain('SCRAM-SHA-512');
 });
 
-test('a broker that is cut off from clients fails an early stage, with advice', async () => {
+test('doctor fails at the TCP or ApiVersions stage, with advice, if the broker is cut off from clients', async () => {
   const [first] = cluster.ready.brokers;
   await runHighwaterCli('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
   const { code, report } = await doctor('--bootstrap', `127.0.0.1:${first?.port ?? 0}`, '--timeout', '500');

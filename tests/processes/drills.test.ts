@@ -1,5 +1,5 @@
-// Tests drills on real processes. The verdict's counts must match what kafkajs reads, and `highwater drill` must print
-// the verdict, write its reports, and exit with a code that reflects the expectations.
+// Tests drills on real processes. The record counts in a drill's verdict must match what kafkajs reads. `highwater
+// drill` must print the verdict, write its reports, and exit with code 1 if an expectation fails.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,16 +50,17 @@ test('acks=1 loses records and acks=all does not, as an independent count confir
   }
   expect(run.verdict?.measures['lost.quick']).toBeGreaterThan(0);
   expect(run.verdict?.measures['lost.safe']).toBe(0);
-  // The saved drill run must hold the cluster view updates and the election, which the replay screen needs.
+  // The run's record must include the cluster view updates and the leader election, because the replay screen shows
+  // them.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
-  // Running another drill replaces the topics of the first drill.
+  // Running a second drill deletes the topics of the first.
   expect((await engine.runDrill('offset-reset', 3)).state).toBe('passed');
   const topics = engine.view().topics.map(({ topic }) => topic);
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
 });
 
-test('the verdict’s counts for copying programs match what a read_committed consumer reads @extended', async () => {
+test('the verdict’s counts of copied, lost and duplicated records match what a read_committed consumer reads @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -85,7 +86,7 @@ test('the verdict’s counts for copying programs match what a read_committed co
   }
 });
 
-test('the rebalance lab and the drill verdict agree on how long partitions were unassigned after a member crashed @extended', async () => {
+test('the rebalance timeline and the drill verdict agree on how long a crashed member’s partitions had no owner @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -103,7 +104,8 @@ test('the rebalance lab and the drill verdict agree on how long partitions were 
     const group = run.verdict?.groups.find((each) => each.groupId === groupId);
     expect(group?.partitionsMoved).toBe(moved);
     expect(run.verdict?.measures[`partitionsUnowned.${group?.group}`]).toBe(unowned);
-    // The lab uses the coordinator's timestamps and the verdict uses the members', so they differ slightly.
+    // The timeline uses the coordinator's timestamps and the verdict uses the members' timestamps, so the durations
+    // differ slightly.
     expect(Math.abs(longestMs - (group?.unownedMs ?? 0))).toBeLessThan(1000);
     expect(longestMs).toBeGreaterThan(9000);
   }
@@ -132,7 +134,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('the drill verdict reports time lost to NOT_ENOUGH_REPLICAS separately from the client’s leader discovery @extended', async () => {
+test('the verdict splits a write outage into time spent finding the new leader and time refused with NOT_ENOUGH_REPLICAS @extended', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,
@@ -223,11 +225,11 @@ ${extra}expect: { lost: { atLeast: 1 } }
   expect(wrong.stderr).toContain('kil');
 });
 
-test('a drill that fails after its last step leaves no process of the user’s program running', async () => {
+test('the user’s program is stopped even if the drill fails after its last step', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The user's program only sleeps. Its check command reports every record as handled once the program has started, and
-  // fails when the drill's final settling phase begins.
+  // The program under test only sleeps. Its `check` command prints all record ids as soon as the program has started.
+  // After the drill's last step, the test creates `overFile`, which makes the command fail.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -252,13 +254,12 @@ test('a drill that fails after its last step leaves no process of the user’s p
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check ended with exit code 1');
-  // The drill verdict must still count the handled records, although the check command reported all of them from the
-  // start.
+  // The records must count as handled, even though the `check` command listed their ids before they were produced.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a drill does not mistake a topic without a live leader for an empty one and replace it', async () => {
+test('a drill refuses to replace a topic whose leader is down, because the topic may hold records', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
@@ -314,10 +315,10 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
 
 test.each([
   ['', []],
-  // Highwater 0.1.0 did not record which topics its drills created, so an empty topic may be the user's and must be
-  // kept.
+  // Highwater 0.1.0 did not record which topics its drills created. An empty drill topic from that version could be the
+  // user's, so it is kept.
   [', which was Highwater 0.1.0', ['drill-unused']],
-])('the next drill removes only the topics and groups left by drills of an earlier app run%s', async (_, left) => {
+])('a drill removes only the topics and groups that drills created in the previous app session%s', async (_, left) => {
   const dataDir = join(directory(), 'data');
   const start = async () => {
     const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });
@@ -413,7 +414,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   expect(await fetchProducerQuota(client, 'shop')).toBe(900_000);
 });
 
-test('quotas changed by a killed drill are restored at the next start, unless the user has changed them since', async () => {
+test('after the app is killed during a drill, the next start restores the drill’s quota changes and keeps the user’s', async () => {
   const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
   const started = async () => {
     const cluster = await TestCluster.up(...args);

@@ -1,5 +1,5 @@
-// Checks that every API listed by ApiVersions responds in every advertised version. Each is sent an empty request, and
-// some also a request about an existing topic. None may close the connection or fail to respond.
+// Checks that the broker responds to every API and version that ApiVersions advertises. The test sends an empty request
+// and, for some APIs, also a request for an existing topic. The broker must not close the connection.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -44,7 +44,7 @@ afterAll(async () => {
   await cluster.down();
 });
 
-/** APIs that are skipped because they would disturb the other requests or close the connection by design. */
+/** The APIs that this test skips. AddRaftVoter could change the quorum and disturb the other requests. */
 const left: ReadonlySet<number> = new Set([addRaftVoterApi.key]);
 
 type Bodies = (version: number) => unknown;
@@ -124,8 +124,8 @@ test('every advertised API responds in every advertised version', async () => {
   for (const { apiKey, minVersion, maxVersion } of apiKeys) {
     const api = apis.find((each) => each.key === apiKey) as Api | undefined;
     if (api === undefined || left.has(apiKey)) continue;
-    // Start at the oldest version that the codec supports. Produce versions 0 to 2 are advertised only for librdkafka's
-    // sake, and the broker rejects them.
+    // Skip versions that the codec does not support. For example, the broker advertises Produce versions 0 to 2 because
+    // librdkafka expects them, but rejects such requests.
     for (let version = Math.max(minVersion, api.versions.min); version <= maxVersion; version++) {
       // Skip the empty Produce request: it has acks=0 and gets no response.
       const bodies: unknown[] = apiKey === produceApi.key ? [] : [{ timeoutMs: 1000 }];

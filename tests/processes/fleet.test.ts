@@ -119,7 +119,7 @@ test('a failed broker removal restores the user’s cordoned.log.dirs', async ()
   await admin.disconnect();
 });
 
-test('a broker is cordoned while it is removed, but a later broker with the same id is not', async () => {
+test('a broker gets no new replicas while it is being removed, and a later broker with the same id is not cordoned', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
@@ -169,10 +169,10 @@ test('exactly one of two concurrent broker additions succeeds', async () => {
   expect((await brokerCommand('remove', '6')).code).toBe(0);
 });
 
-test('a restarted cluster keeps its added and removed brokers', async () => {
+test('broker additions and removals survive a cluster restart', async () => {
   await cluster.down();
   cluster = await TestCluster.up('--data', directory.path);
   expect(cluster.ready.brokers.map(({ id }) => id)).toEqual([1, 2, 3, 5]);
-  // The controller reports the registrations shortly after the brokers start serving.
+  // Wait for the registrations, which appear in the status shortly after the brokers start serving.
   await cluster.until('all are registered', ({ brokers }) => brokers.every((each) => each.registration === 'active'));
 });

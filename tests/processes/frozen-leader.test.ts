@@ -1,5 +1,5 @@
-// A leader that was frozen during an election still believes that it leads when it resumes. It must not acknowledge any
-// record, and whatever it appended alone must be truncated.
+// Tests a leader that is frozen while another leader is elected. When it resumes, it still believes that it leads. It
+// must not acknowledge any record, and it must truncate the records that only it has appended.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';

@@ -9,7 +9,7 @@ import { eventually } from '../support/cluster.ts';
 
 const brokerScript = resolve('dist/broker/process.js');
 
-test('a restarted cluster has its preferred leaders, and keeps a schema registry that was enabled while it ran', async () => {
+test('a cluster restart restores the preferred leaders and keeps a schema registry that was enabled at run time', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'highwater-restart-'));
   const options = { dataDir, port: 0, brokerScript };
   let engine = await Engine.prepare({
@@ -25,8 +25,7 @@ test('a restarted cluster has its preferred leaders, and keeps a schema registry
   const enable = async () => engine.api().handlers['cluster.enableRegistry']({});
   await Promise.all([enable(), enable()]);
   expect(await subjects()).toEqual([]);
-  // Stop broker 3 first, so that it leads no partition at shutdown, regardless of the order in which the other brokers
-  // stop.
+  // Stop broker 3 first, so that it loses its leaderships and the restart has to restore them.
   await engine.supervisor.stop(3);
   await engine.stop();
 

@@ -1,5 +1,5 @@
-// Tests incidents on real processes. While one runs, no screen or command may reveal the cause, real clients must see
-// the symptom, and the regular tools must suffice to diagnose and fix it. The cause is revealed afterwards.
+// Tests incidents, which are drills with a hidden fault for the user to diagnose. During an incident, clients must see
+// the symptom, but no screen or command may reveal the cause. The cause is revealed afterwards.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ const incidentFile = (name: string) =>
     'utf8',
   );
 
-test('an incident hides its cause, a broker cut off from clients, until it is diagnosed and repaired', async () => {
+test('an incident that cuts a broker off from clients hides the fault until the incident is closed', async () => {
   const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');
@@ -43,7 +43,7 @@ test('an incident hides its cause, a broker cut off from clients, until it is di
   const progress = () => now as DrillProgress | null;
   const { runId } = await handlers['drill.run']({ source: incidentFile('clients-cut-off'), seed: 5 });
 
-  // The producer stalls, but nothing that the engine reports names the cause.
+  // Wait for the producer to stall, and then check that no event or status output reveals the fault.
   const waitsMs = () => progress()?.samples.at(-1)?.producers['checkout']?.unansweredMs ?? 0;
   await eventually('the producer waits', () => waitsMs() > 1500, 60_000);
   await handlers['incident.notice']({});

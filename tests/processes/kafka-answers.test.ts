@@ -17,7 +17,7 @@ const recording = readRecording(resolveRecordingPath());
 const placeOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
 const asked = clusterSetups.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
 
-describe.each(asked)('on the cluster setup "%s"', (place) => {
+describe.each(asked)('a cluster with the setup "%s"', (place) => {
   let cluster: BenchmarkCluster;
 
   beforeAll(async () => {

@@ -91,7 +91,8 @@ test('a broker recovers from a corrupt index and a torn last batch without losin
   }
   await cluster.broker('start', victim.id);
   await cluster.until('it is back in every ISR', (status) => status.partitions.every((each) => each.isr.length === 3));
-  // Restart the other brokers so that leadership moves to the damaged broker, whose replicas must now be complete.
+  // Restart the other brokers so that the damaged broker becomes the leader. Reading the topic then shows whether it
+  // has recovered all records.
   for (const other of cluster.ready.brokers.slice(1)) {
     await cluster.broker('stop', other.id);
     await cluster.broker('start', other.id);

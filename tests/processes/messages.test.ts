@@ -62,7 +62,7 @@ const incoming = ({ key, value, headers, timestamp }: MessageRecord | FileRecord
 
 const emptyRecord = { key: null, value: null, headers: [], timestampType: 'CreateTime' } as const;
 
-test('random records are unchanged by export and import, “Produce again” and “Send to”', async () => {
+test('random records are unchanged after an export and import, and after the actions “Produce again” and “Send to”', async () => {
   const random = seededRandom(16, 'round trips');
   const records = Array.from({ length: 300 }, () => randomRecord(random));
   // By default, brokers reject timestamps more than an hour in the future.
@@ -148,8 +148,7 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
     records: timed,
   });
   expect(answer.results).toMatchObject([{ offset: 0 }, { code: 'INVALID_TIMESTAMP' }, { offset: 1 }]);
-  // A bulk import must also write the valid records around rejected ones, without falling back to one request per
-  // record.
+  // A bulk import must also write the valid records of a batch in which others are rejected.
   const packer = new RecordPacker();
   const sizes = Array.from({ length: 3000 }, (_, index) => (index === 1701 ? 1_500_000 : 10));
   for (const [index, size] of sizes.entries()) {

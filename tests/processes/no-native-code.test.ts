@@ -1,5 +1,5 @@
-// Runs a cluster in which no native library loads. Every codec must still work, and the broker must log once per
-// library that it is slower.
+// Runs a cluster in which no native library loads. Every compression codec must still work, and the broker must log one
+// warning for each missing library.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,10 @@ import { RawClient } from '../support/raw-client.ts';
 
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const recordCount = 40;
-/** Enough data to exceed the threshold at which a broker tries to load the native checksum library. */
+/**
+ * The number of batches per topic. A broker tries to load the native checksum library only after it has checksummed
+ * enough data, and this count exceeds that threshold.
+ */
 const batchCount = 8;
 
 let cluster: TestCluster;

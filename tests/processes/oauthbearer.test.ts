@@ -30,8 +30,8 @@ function kafkaWith(cluster: TestCluster, token: () => string, retries = 100): Ka
 }
 
 /**
- * Expects the broker to reject the client's token. kafkajs treats the broker's error challenge as a successful login,
- * so only the client's next request fails.
+ * Expects the broker to reject the client's token. `connect` still succeeds, because kafkajs mistakes the broker's SASL
+ * error response for a successful login. The next request fails.
  */
 async function isNotServed(admin: Admin): Promise<void> {
   await admin.connect();

@@ -120,8 +120,8 @@ if (process.getuid?.() === 0) {
     const pids = [supervisorPid, ...brokers.map(({ pid }) => pid)].join();
     const address = new URL(uiUrl ?? '');
     const nobody = 65_534;
-    // Pass the secrets to the script as arguments, so that it can search the cluster's processes for them. The script
-    // skips its own command line in that search.
+    // The script receives the token and the password as arguments, and searches for them in the command lines and
+    // environments of the cluster's processes.
     const token = address.searchParams.get('token') ?? '';
     const found = await new Promise<string>((resolve, reject) => {
       const args = ['-e', strangerScript, dataDir, address.origin, pids, token, password];

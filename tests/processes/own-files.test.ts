@@ -76,7 +76,7 @@ test('a directory created by an ephemeral run is removed unless the user added f
   expect(contents(path)).toEqual({ 'result.txt': '42' });
 });
 
-test('an existing cluster is kept when an ephemeral run in its directory is refused or ends', async () => {
+test('up --ephemeral never deletes a cluster that already existed in the data directory', async () => {
   const first = await TestCluster.up('--data', project.path, ...one);
   const { clusterId } = first.ready;
   await first.down();
@@ -109,7 +109,7 @@ test('the text output of up states whether the data directory will be deleted', 
     let text = '';
     child.stdout.on('data', (chunk: Buffer) => {
       text += chunk.toString();
-      // Signal only once. A second signal forces an immediate exit, which leaves brokers that are still writing.
+      // Send SIGTERM only once. A second signal would make `up` exit immediately, while its brokers are still writing.
       if (!child.killed && text.includes('Ctrl-C')) child.kill('SIGTERM');
     });
     await new Promise((resolve) => child.on('close', resolve));

@@ -48,14 +48,14 @@ test('finds that committing before writing loses a record in a crash, and saves 
   rmSync(directory, { recursive: true });
 });
 
-test('a program that writes before committing passes at-least-once and fails exactly-once @extended', async () => {
+test('the probe finds that a program that writes before committing is at-least-once but not exactly-once @extended', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
   expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
   const repeating = await probe('writes-first', 'exactly-once', 'killed before it commits');
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('the probe counts side effects outside Kafka through a check command that prints their ids @extended', async () => {
+test('the probe detects lost side effects outside Kafka from the ids that the --check command prints @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {
@@ -114,7 +114,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   expect(left).toEqual([]);
 });
 
-test('database rows left by an earlier run do not hide a lost record from the check command @extended', async () => {
+test('the probe detects a lost record even if the --check command also prints the ids of an earlier run @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const file = join(directory, 'rows');

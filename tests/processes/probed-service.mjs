@@ -50,7 +50,8 @@ async function inTransaction({ batch: { topic, partition, messages } }) {
   }
 }
 
-// After an unrecoverable error kafkajs stops the consumer, but the process stays alive unless it exits here.
+// After an unrecoverable error, kafkajs stops the consumer but leaves the process running. Every variant except `hangs`
+// exits in that case.
 if (way !== 'hangs') {
   consumer.on(consumer.events.CRASH, ({ payload }) => {
     if (!payload.restart) process.exit(1);

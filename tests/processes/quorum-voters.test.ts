@@ -65,8 +65,8 @@ test('a voter is removed and added again while a producer writes', async () => {
   expect(refused).toMatchObject({ code: 1 });
   expect(refused.stderr).toContain('highwater quorum upgrade');
   expect(await until('static voters', () => true)).toMatchObject({ kraftVersion: 0, observers: [] });
-  // Voters report their supported kraft.version to the leader within one fetch timeout. Until then the upgrade is
-  // refused, as in Kafka.
+  // Retry the upgrade. As in Kafka, it is refused until every voter has reported its supported kraft.version to the
+  // leader, which takes up to one fetch timeout.
   const deadlineMs = Date.now() + 30_000;
   while ((await quorum('upgrade')).code !== 0) expect(Date.now()).toBeLessThan(deadlineMs);
   await until('kraft.version is 1', (status) => status.kraftVersion === 1);

@@ -1,5 +1,5 @@
-// Tests `highwater check --rehearse` on real processes. Each command gets its own temporary directory, so that the test
-// can see what a clone leaves behind.
+// Tests `highwater check --rehearse`, which reproduces an outage on a temporary clone of the cluster. Each command gets
+// its own TMPDIR, so that the test can detect files that the clone leaves behind.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -44,7 +44,7 @@ function startCheck(...args: string[]) {
 }
 
 test(
-  'a rehearsal reproduces the predicted outage, shows no outage once the fix is applied, and leaves the source cluster unchanged',
+  '--rehearse reproduces the predicted outage on a clone, and --with-fix shows that the suggested fix prevents it',
   async () => {
     const before = await source.status();
     const check = startCheck('--without', 'broker:2', '--rehearse', '--with-fix', '--json');

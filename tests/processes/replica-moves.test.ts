@@ -1,5 +1,5 @@
-// Tests administration of an external cluster: throttled reassignments alongside another tool's throttle, the loss that
-// an unclean election would cause, logger levels, and deleting several topics at once.
+// Tests the administration of an external cluster: throttled reassignments, the records that an unclean election would
+// lose, logger levels, and deleting several topics at once.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -118,8 +118,8 @@ test('a reassignment in progress is not shown as missing replicas, and can be ca
   }
 });
 
-test('finishing a throttled reassignment preserves another tool’s throttle', async () => {
-  // kafka-reassign-partitions leaves these configs in place until it is run with --verify.
+test('when a reassignment finishes, its throttle is removed but a throttle set by another tool is kept', async () => {
+  // Set the throttle configs that kafka-reassign-partitions leaves behind until it is run with --verify.
   const listed = Object.fromEntries(replicaConfigs.map((name) => [name, '0:1,0:2']));
   await ask('topic.alterConfigs', { topic: 'payments', set: listed, unset: [], validateOnly: false });
   for (const name of rateConfigs) {

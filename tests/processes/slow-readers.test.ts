@@ -75,7 +75,7 @@ async function residentBytes(): Promise<number> {
 /** Expects that a well-behaved consumer can read the topic and that the broker's memory is below the limit. */
 async function expectSmallAndServing(): Promise<void> {
   let read: readonly unknown[] = [];
-  // kafkajs abandons a connection that takes a second to open, and does not always retry.
+  // Retry the read, because kafkajs can fail if a busy broker takes more than a second to accept a connection.
   await eventually('the topic is read', async () => {
     read = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'heavy').catch(() => []);
     return read.length > 0;
@@ -90,7 +90,7 @@ test('memory stays bounded with 100 consumers that never read and one that pipel
   await expectSmallAndServing();
 });
 
-// The responses to 30 clients add up to twice the test's memory limit. More clients would only make the test slower.
+// Thirty responses of 20 MB are twice this test's memory limit, so more clients would only make the test slower.
 test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
   for (let count = 0; count < 30; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
   await expectSmallAndServing();

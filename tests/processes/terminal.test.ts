@@ -1,4 +1,5 @@
-// Tests the client commands on a real cluster. They run in this process, except where a real pipe matters.
+// Tests the CLI's client commands, such as `produce` and `consume`, on a real cluster. The commands run inside the
+// test's process, unless the test needs a real pipe.
 
 import { isAscii } from 'node:buffer';
 import { spawn } from 'node:child_process';
@@ -49,7 +50,7 @@ async function output(...args: Parameters<CommandRunner>): Promise<string> {
 const json = async (line: string): Promise<unknown> => JSON.parse(await output(`${line} --json`));
 const values = async (line: string): Promise<string> => (await output(`consume ${line}`)).replaceAll('\n', ' ').trim();
 
-test.each([1, 2, 3])('consume --json | produce preserves every record, with seed %i', async (seed) => {
+test.each([1, 2, 3])('piping consume --json into produce copies random records exactly (seed %i)', async (seed) => {
   const random = seededRandom('terminal', seed);
   const [source, copy] = [`source-${seed}`, `copy-${seed}`];
   const timestamps = 'message.timestamp.after.max.ms=9223372036854775807';
@@ -94,7 +95,7 @@ test.each([1, 2, 3])('consume --json | produce preserves every record, with seed
   expect(await stored(copy)).toEqual(await stored(source));
 });
 
-test('consume selects by position, count and filter, and counts --last across partitions', async () => {
+test('consume selects records by offset, time, count and filter, and --last counts across all partitions', async () => {
   await output('topic create ranges --partitions 3 --config retention.ms=-1');
   const lines = Array.from({ length: 9 }, (_, n) =>
     JSON.stringify({ partition: n % 3, offset: 0, timestamp: `2020-01-0${n + 1}T00:00:00Z`, key: null, value: { n } }),
@@ -133,7 +134,7 @@ test.each([
   expect(await output('topic list')).not.toContain('typo');
 });
 
-test('consume ends at a transaction marker, and --last skips markers and aborted records', async () => {
+test('consume exits when a partition ends in a transaction marker, and --last counts only committed records', async () => {
   await output('topic create ledger --partitions 1');
   const producer = createKafkaJsClient(cluster.ready.bootstrap).producer({
     transactionalId: 'ledger',
@@ -165,7 +166,7 @@ test('produce writes input as it arrives, and consume --follow prints it', async
   expect(printed).toBe('first\n\\u001b[2J\n');
 });
 
-test('produce distinguishes a tombstone, an empty value and "null", reads import formats, and exits with code 1 if any record fails', async () => {
+test('produce keeps tombstones, empty values and "null" distinct, reads gzipped CSV, and exits with code 1 if a record fails', async () => {
   await output('topic create mixed --partitions 1');
   for (const value of ['--tombstone', '--value=', '--value=null']) await output(`produce mixed --key k ${value}`);
   await output('produce mixed --header h=1 --header h', { stdin: gzipSync('key,value\na,1\n') });
@@ -227,10 +228,10 @@ test('schemas are checked, registered and used by produce, consume and generate'
   expect(await withRefusingRegistry('consume orders --filter value=="none"')).toMatchObject({ code: 1, stdout: '' });
 });
 
-test('produce rejects a record whose bytes do not decode to its "decoded" field, unless --reencode is given', async () => {
+test('produce rejects an input record whose "base64" and "decoded" fields disagree, unless --reencode is given', async () => {
   for (const topic of ['payments', 'schemaless']) await output(`topic create ${topic} --partitions 1`);
   await output('schema register payments-value -', { stdin: orderSchema.replace('"id"', '"cents"') });
-  // The base64 bytes hold the number 1, framed with schema id 1. In this registry, id 1 is the schema Order.
+  // The two fields disagree. The base64 bytes decode to {"id":1} with schema id 1, which an earlier test registered.
   const stdin = '{"key":null,"value":{"base64":"AAAAAAEC","decoded":{"cents":9007199254740993}}}';
   for (const topic of ['payments', 'schemaless']) {
     const rejected = await run(`produce ${topic}`, { stdin });
@@ -247,7 +248,7 @@ test.each([
   ['{"key":"a","value":1,"timestamp":"2020-01-01T00:00:00Z"}', 'older than the retention of schemaless (7 d)'],
   ['{"key":"a","value":1,"unit":"m"}', 'not written: unit'],
   ['caf\u00e9\n', 'read as Windows-1252'],
-])('produce warns that the input %j will not be stored or retained exactly as given', async (text, warning) => {
+])('produce succeeds with a warning for the input %j', async (text, warning) => {
   const result = await run('produce schemaless', { stdin: Buffer.from(text, 'latin1') });
   expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining(warning) });
 });
@@ -272,7 +273,7 @@ test('topic alter changes only the given configs, and destructive changes requir
   expect(await output('topic list')).not.toContain('settings');
 });
 
-test('groups can be listed, reset and deleted, and consume has not created a group', async () => {
+test('the group command lists, resets and deletes groups, and earlier consume commands have created none', async () => {
   expect(await json('group list')).toEqual([]);
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.setOffsets({ groupId: 'billing', topic: 'ranges', partitions: [{ partition: 0, offset: '2' }] });
@@ -317,7 +318,7 @@ test.each(['consume ranges', 'topic list'])('%s exits with code 1 if its output 
   expect(stderr).toMatch(/^highwater: the output could not be written: .*\n$/);
 });
 
-test('the bundle is ASCII, because its launcher reads it as Latin-1', () => {
+test('the CLI bundle contains only ASCII, because its launcher reads the file as Latin-1', () => {
   expect(isAscii(readFileSync(cliPath.replace(/\.js$/, '.cjs')))).toBe(true);
 });
 

@@ -63,7 +63,7 @@ test('--with-stdin stops the cluster when stdin closes, and requires stdin to be
   });
 });
 
-test('the next start removes a killed ephemeral cluster’s directory and no other', async () => {
+test('starting a cluster removes the directory of a killed ephemeral cluster, but not that of a running one', async () => {
   const killed = await TestCluster.up('--ephemeral', '--brokers', '1');
   await killed.end('SIGKILL');
   expect(existsSync(killed.ready.dataDir)).toBe(true);
@@ -77,7 +77,7 @@ test('the next start removes a killed ephemeral cluster’s directory and no oth
   expect(await next.down()).toBe(0);
 });
 
-test('the ready line has versions and the supervisor’s pid, and is printed once the topics exist', async () => {
+test('up --json prints the versions and the supervisor’s pid once the requested topics exist', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--topic', 'orders:4:1', '--topic', 'plain', '--offsets-topic');
   cleanUps.push(() => cluster.down());
   expect(cluster.ready).toMatchObject({
@@ -143,7 +143,7 @@ test('the GitHub Action leaves a cluster running and exports its address', async
   expect(readFileSync(join(path, 'environment'), 'utf8')).toBe(`KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}\n`);
 });
 
-test('with --advertise, the external listener advertises the given host and the local listener 127.0.0.1', async () => {
+test('with --advertise HOST, the external listener advertises HOST and the local listener still advertises 127.0.0.1', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '2', '--advertise', 'localhost');
   cleanUps.push(() => cluster.down());
   const seenAt = async (bootstrap: string) => {

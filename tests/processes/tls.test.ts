@@ -9,7 +9,7 @@ import { createAuthority, issueCertificate, readCertificate } from '../../main/c
 import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
-// Node's CommonJS interop does not detect these as named exports.
+// These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -152,7 +152,7 @@ describe('generated TLS certificates', () => {
 
   afterAll(() => home.remove());
 
-  test('are created once, extended with new clients, and overwritten only with --force', async () => {
+  test('the certs command adds client certificates to an existing CA, and replaces the CA only with --force', async () => {
     expect(await command('--host', 'kafka.example', '--client', 'alice')).toMatchObject({ code: 0 });
     const authority = readFileSync(join(directory, 'ca.pem'), 'utf8');
     const { hosts } = readCertificate(readFileSync(join(directory, 'broker.pem'), 'utf8'));
@@ -165,7 +165,7 @@ describe('generated TLS certificates', () => {
     expect(readFileSync(join(directory, 'ca.pem'), 'utf8')).not.toBe(authority);
   });
 
-  test('that expire soon are renewed at the next start with the same CA', async () => {
+  test('a broker certificate that expires soon is renewed with the same CA at the next start', async () => {
     const data = join(home.path, 'cluster');
     const first = await TestCluster.up('--data', data, '--brokers', '1', '--tls', '--client-auth', 'requested');
     await first.down();

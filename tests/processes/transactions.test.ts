@@ -45,8 +45,8 @@ function copyNumbers(output: string, at: number, semantics = output): Promise<En
 }
 
 /**
- * Restarts the program, as a process manager would, until it finishes or kills itself. Resolves with the signal, or
- * null if it finished.
+ * Runs the program, and restarts it whenever it exits with an error code. Resolves with the signal that killed it, or
+ * with null if it finished.
  */
 async function copyWhateverHappens(output: string, at: number, semantics = output): Promise<string | null> {
   for (;;) {

@@ -1,5 +1,6 @@
-// For random schemas with several versions and random filters, the page's feed, an export and MCP must return the same
-// records as a plain scan. The scan compares the generated values, so it uses neither the decoders nor the filter.
+// Tests message searches with random schemas and filters. The Messages screen, an export and the MCP tool must all
+// return the expected records. The test computes those from the values that it generated, without using the decoders or
+// the filter code.
 
 import { beforeAll, expect, test } from 'vitest';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -14,8 +15,8 @@ import {
 } from './readers.ts';
 
 /**
- * Describes a field type for the random schemas. Each value of the type is derived from a small integer (its rank), and
- * values sort in the same order as their ranks.
+ * A field type for the random schemas. `json` and `literal` turn a small integer (the rank) into a value of the type. A
+ * higher rank gives a greater value, so the test can compare ranks instead of values.
  */
 type FieldType = {
   readonly avro: unknown;

@@ -23,7 +23,7 @@ async function expectOffsets(topic: string, expression: string, offsets: readonl
 
 beforeAll(async () => {
   readers = await startMessageSearchHarness();
-  // Register an unrelated schema first, so that it gets id 1 in the registry's default context.
+  // Register an unrelated schema with id 1. Some tests check that their records are not decoded with it by mistake.
   await readers.register(
     'refunds-value',
     'AVRO',
@@ -107,7 +107,7 @@ test('a filter compares decimals as numbers and timestamps as instants', async (
   await expectOffsets('logical', 'value.at >= "2024-08-13T10:00:00Z"', [1, 2]);
 });
 
-test('a date in a filter uses the UI’s time zone, not the machine’s', async () => {
+test('a date in a filter is interpreted in the time zone given with the search', async () => {
   const timestamps = ['2024-08-13T23:00Z', '2024-08-14T01:00Z'].map(Date.parse);
   await readers.createTopic(
     'times',
@@ -119,7 +119,7 @@ test('a date in a filter uses the UI’s time zone, not the machine’s', async 
   await expect(readers.search('times', 'timestamp > 1', 'Mars')).rejects.toThrow('timeZone');
 });
 
-test('a schema id is resolved in the context of the topic’s subject', async () => {
+test('a schema id is looked up in the registry context that holds the topic’s subject', async () => {
   const schema = buildAvroRecordSchema('Payment', { amountCents: 'long', currency: 'string' });
   const value = (await readers.register(':.staging:ctx-payments-value', 'AVRO', schema))({
     amountCents: 1999,
@@ -144,7 +144,7 @@ test('a value with an unknown schema is shown as hex with a reason, and counted 
   }
 });
 
-test('an 8-byte integer key is not mistaken for a record framed with another topic’s schema id', async () => {
+test('an 8-byte integer key that starts like a schema id header is still read as an integer', async () => {
   await readers.createTopic('counts', [{ key: hex('0000000001020261'), value: null }]);
   const { mcp } = await expectOffsets('counts', 'key == 16908897', [0]);
   expect(mcp.records[0]).toMatchObject({ key: '16908897', keyGuess: expect.stringContaining('read as a long') });
@@ -159,7 +159,7 @@ test('a search reports binary values that it cannot decode', async () => {
   });
 });
 
-test('a search completes when every record appears to have a different schema id', async () => {
+test('a search completes even if each of 900 records has a different unknown schema id', async () => {
   const records = range(1000, 1900).map((id) => ({ value: hex(`00${id.toString(16).padStart(8, '0')}ff`) }));
   await readers.createTopic('noise', records);
   const { mcp } = await expectOffsets('noise', 'value.id == 1', []);

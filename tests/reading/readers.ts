@@ -1,5 +1,5 @@
-// A simulated broker with a schema registry, and the three clients that read from it: the page's feed, an export and
-// the MCP tool.
+// A test harness for message searches. It runs a simulated broker with a schema registry, and searches it through three
+// clients: the Messages screen, an export and the MCP tool.
 
 /// <reference types="svelte" />
 
@@ -22,8 +22,7 @@ import { exportRange } from '../../renderer/features/messages/export-run.ts';
 import { type FeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 
-// Stub `$state`, because this test runs without Svelte's compiler. The message feed's reactive fields then behave as
-// plain fields.
+// Replace Svelte's `$state` with the identity function, because these tests run without the Svelte compiler.
 const identity = <Value>(value: Value): Value => value;
 vi.stubGlobal('$state', Object.assign(identity, { raw: identity }));
 
@@ -79,7 +78,7 @@ export async function startMessageSearchHarness() {
     await request('messages.produceMany', { topic, compression: 'none', acks: -1, records });
   }
 
-  /** Searches as the Messages screen does when it starts from the newest messages. */
+  /** Runs a search as the Messages screen does, and collects up to 200 of the newest matches. */
   async function page(topic: string, expression: string, more: Partial<FeedQuery> = {}) {
     const feed = new MessageFeed(bridge, new ResponseCache(bridge));
     const query: FeedQuery = {
@@ -99,7 +98,7 @@ export async function startMessageSearchHarness() {
     return { feed, query };
   }
 
-  /** Runs one search through all three clients. */
+  /** Runs the same search through the Messages screen, an export and the MCP tool. */
   async function search(topic: string, expression: string, timeZone = 'UTC') {
     const { feed, query } = await page(topic, expression, { timeZone });
     const positions = feed.bounds.map(({ partition, logStartOffset }) => ({ partition, offset: logStartOffset }));

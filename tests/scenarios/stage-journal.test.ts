@@ -1,6 +1,6 @@
-// Checks the stage (the animated cluster diagram) against the event journals of real drill runs, both in a replay and
-// as a live page receives the events. The runs in recorded-runs/ were saved by a version that had no stage, so they
-// also verify that such older runs still open.
+// Tests the stage (the animated cluster diagram) against the event journals of recorded drill runs, both as a replay
+// and as a live view. The files in recorded-runs/ are older than the stage, so these tests also verify that old runs
+// still open.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -24,8 +24,8 @@ function load(drill: string): DrillRunRecord {
 const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
 
 /**
- * Computes the expected cluster state from journal events alone, keyed by names such as `leader 0`. It uses neither the
- * stage's code nor the sampled cluster views, so it is an independent reference.
+ * Computes the expected cluster state from journal events, as entries such as `isr 0` for the ISR of partition 0. It
+ * shares no code with the diagram, so it serves as an independent reference.
  */
 function journalState(events: readonly JournalEvent[]): Record<string, unknown> {
   const state: Record<string, unknown> = {};
@@ -65,13 +65,13 @@ function shownState({ brokers, partitions, controllerId }: StageState): Record<s
 }
 
 describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'])(
-  'the stage for the recorded drill %s',
+  'the cluster diagram for the recorded drill %s',
   (drill) => {
     const run = load(drill);
     const events = inOrder(run);
     const replay = new StageReplay(run);
 
-    test('the replay shows the journal’s state at each event, and shows no change before its event', () => {
+    test('in a replay, matches the journal at each event and 1 ms before it', () => {
       for (const { atMs } of events.filter((event) => event.atMs > 0)) {
         for (const time of [atMs - 1, atMs]) {
           const expected = journalState(events.filter((event) => event.atMs <= time));
@@ -81,7 +81,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
     });
 
-    test('the live stage shows the journal’s state at each event', () => {
+    test('in the live view, matches the journal at each event', () => {
       const live = new LiveStage();
       let model = buildClusterModel(run.snapshot);
       const samples = run.deltas.map(({ delta }) => delta);
@@ -96,7 +96,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       });
     });
 
-    test('no records cross a cut link or reach a stopped broker, and no follower is ahead of its leader unless it has diverged', () => {
+    test('never shows traffic on a cut link or to a stopped broker, or an in-sync follower ahead of its leader', () => {
       for (let atMs = 0; atMs <= run.elapsedMs; atMs += 50) {
         const { links, brokers, partitions } = replay.at(atMs, topic);
         const silent = brokers.filter(({ process }) => process !== 'running').map(({ id }): number | string => id);
@@ -112,7 +112,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       }
     });
 
-    test('the replay data embedded in the HTML report produces the same stage as the full run', () => {
+    test('is the same in the HTML report as in a replay of the full run', () => {
       const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
       const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
       const embedded = new StageReplay((JSON.parse(data) as { run: ReplayRecord }).run);
@@ -128,7 +128,7 @@ function captionsOf(run: DrillRunRecord): readonly string[] {
   return [...replay.stops(topic), run.elapsedMs].map((atMs) => replay.at(atMs, topic).caption.text);
 }
 
-test('with acks=1, the old leader’s tail is uncommitted, then diverged, then truncated, and the loss is counted', () => {
+test('with acks=1, the diagram shows the old leader’s log diverging and being truncated, and counts the lost records', () => {
   const run = load('acks-one-loses');
   const replay = new StageReplay(run);
   const oldLeader = (atMs: number) => replay.at(atMs, topic).partitions[0]?.replicas[0];
@@ -142,7 +142,7 @@ test('with acks=1, the old leader’s tail is uncommitted, then diverged, then t
   expect(captionsOf(run).at(-1)).toBe('The run is over. Producer quick (acks=1) lost 59 acknowledged records.');
 });
 
-test('captions do not claim that nothing was lost if the logs could not be read back', () => {
+test('captions say "nothing is lost" only if the drill could read the logs back', () => {
   const run = load('minority-partition');
   const unread = { ...run, verdict: run.verdict && { ...run.verdict, ledgers: [] } };
   expect(captionsOf(unread).at(-1)).toBe('The run is over.');
@@ -150,7 +150,7 @@ test('captions do not claim that nothing was lost if the logs could not be read 
   expect(captionsOf(run).join()).toContain('nothing is lost');
 });
 
-test('an isolated leader’s broker session expires, and the producer keeps sending to it until it discovers the new leader', () => {
+test('the diagram shows an isolated leader being fenced, and the producer sending to it until it finds the new leader', () => {
   const replay = new StageReplay(load('minority-partition'));
   const at = (atMs: number) => replay.at(atMs, topic);
   const targets = (atMs: number) =>
@@ -161,7 +161,7 @@ test('an isolated leader’s broker session expires, and the producer keeps send
   expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
 });
 
-test('a controller election shows its votes, and the dead broker’s session timer starts when the new controller is elected', () => {
+test('the diagram shows a controller election’s votes, and starts the dead broker’s session timer after the election', () => {
   const replay = new StageReplay(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([
@@ -180,7 +180,7 @@ test('the report’s content security policy allows only the player script, and 
 });
 
 test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
-  'in %s, a producer is no longer blocked once the caption reports that it writes again',
+  'in the drill %s, a producer’s link is shown as open once the caption says that it writes again',
   (drill) => {
     const run = load(drill);
     const replay = new StageReplay(run);
@@ -204,14 +204,14 @@ test('no replication traffic is shown before a new leader’s first write, or af
   }
 });
 
-test('captions name a dead leader, a frozen controller, a producer that is still blocked and a healed cut', () => {
+test('captions describe a dead leader, a frozen controller, a blocked producer and the end of a network partition', () => {
   const replay = new StageReplay(load('acks-one-loses'));
   expect(replay.at(1188, topic).caption.text).toMatch(/Broker 1 is down\..*a frozen controller/);
   expect(replay.at(2732, topic).caption.text).toMatch(/safe writes again.*Writes from quick are blocked/);
   expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
 });
 
-test('a replication link is labeled with a vote only briefly after an election', () => {
+test('the link between two voters has the label "vote" only briefly after an election', () => {
   const replay = new StageReplay(load('controller-crash'));
   const label = (atMs: number) => replay.at(atMs, topic).links.find(({ key }) => key === 'replicate 2 3')?.label;
   expect([label(1596), label(2600)]).toEqual(['vote', null]);
@@ -222,8 +222,7 @@ test('the caption of a killed broker reports whether it was the active controlle
     const run = load(drill);
     const replay = new StageReplay(run);
     const killedMs = run.events.find(({ entry }) => entry.kind === 'process.killed')?.atMs ?? NaN;
-    // Check the caption at the kill and 150 ms later, when the next sampled cluster view already reports the broker as
-    // killed.
+    // Check the caption twice: at the kill, and 150 ms later, after the cluster view has been updated.
     return [killedMs, killedMs + 150].map((atMs) => replay.at(atMs, topic).caption.text);
   };
   for (const text of killCaptions('controller-crash'))

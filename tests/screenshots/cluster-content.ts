@@ -11,7 +11,6 @@ const accounts = 40;
 const rounds = 40;
 const statement = 'A line of the statement of this account. '.repeat(10);
 
-/** Creates users, quotas and ACLs. */
 export async function createUsersQuotasAndAcls(client: ContractClient): Promise<void> {
   for (const user of ['billing', 'reporting', 'checkout']) {
     await client.request('access.setPassword', { user, password: `${user}-secret` });
@@ -163,11 +162,10 @@ async function fillBalances(kafka: Kafka): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     await producer.send({
       topic: 'balances',
-      // Mix compressed and uncompressed batches.
       compression: round % 4 === 0 ? CompressionTypes.GZIP : CompressionTypes.None,
       messages: Array.from({ length: 200 }, (_, index) => ({
         key: `account-${index % accounts}`,
-        // The last round writes a tombstone for every tenth account.
+        // In the last round, write a tombstone for every tenth account.
         value:
           round === rounds - 1 && index % 10 === 0
             ? null

@@ -1,9 +1,10 @@
-// Services on kafkajs. Usage: node-service.mjs BOOTSTRAP MODE [PORT]
+// Small kafkajs services for `npm run probes`. Usage: node-service.mjs BOOTSTRAP MODE [PORT]
 //
-// http: an endpoint that responds once Kafka has acknowledged the order
-// http-early: responds first, and writes the order afterwards
-// router: reads two topics, and writes each record to one of two topics
-// unawaited: starts the work for each record without waiting for it, so its offset is committed first
+// Modes:
+// - `http`: an HTTP endpoint that writes a record, and responds once Kafka has acknowledged it.
+// - `http-early`: the same endpoint, but it responds without waiting for the acknowledgement.
+// - `router`: copies keys from `orders` to `invoices` and from `refunds` to `credits`.
+// - `unawaited`: does not await its record handler, so an offset can be committed before the record is handled.
 
 import { createServer } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
