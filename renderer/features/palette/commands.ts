@@ -34,14 +34,14 @@ import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
 /**
- * The maximum number of topics, groups or partitions for which the palette lists one kind of command. Typing a name
- * narrows the candidates.
+ * The maximum number of commands of one kind, such as "Open topic". The user finds other topics and groups by typing
+ * their name.
  */
 export const topicCommandsMax = 250;
 
 /**
- * Returns all commands. Cluster commands are omitted if `model` is null, as for a stopped cluster. `named` is the model
- * narrowed to the topics and groups that match the typed text.
+ * Returns the palette's commands. `model` is null for a stopped cluster, which omits the commands that need a running
+ * one. `named` is `model` with only the topics and groups that match the typed text.
  */
 export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly PaletteCommand[] {
   const everywhere = [
@@ -143,7 +143,7 @@ function placeCommands({ router }: Page, model: ClusterModel): PaletteCommand[] 
   return [...groups, ...brokers, ...resets];
 }
 
-/** The currently enabled actions of each broker's menu. */
+/** One command for each enabled action in each broker's menu, such as "Kill broker 2". */
 function brokerCommands({ actions, screen }: Page, model: ClusterModel): PaletteCommand[] {
   return model.brokers.flatMap((broker) =>
     buildBrokerMenu(broker, actions, screen).flatMap((item): PaletteCommand[] => {
@@ -165,7 +165,7 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Palette
   );
 }
 
-/** Commands such as "Kill leader of orders-0", for users who know the partition but not its leader's id. */
+/** Commands such as "Kill leader of orders-0", so that the user need not look up the leader's broker id. */
 function leaderCommands({ actions }: Page, model: ClusterModel): PaletteCommand[] {
   if (model.facts.external !== null) return [];
   const led = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
@@ -273,7 +273,10 @@ function breakCommands(router: Page['router']): PaletteCommand[] {
 }
 
 function viewCommands({ cluster, preferences, router, screen }: Page, model: ClusterModel): PaletteCommand[] {
-  /** Wraps a matrix command so that it first opens the Cluster screen. */
+  /**
+   * Wraps a command that changes the partition matrix, so that it first opens the Cluster screen, which shows the
+   * matrix.
+   */
   const inMatrix = (change: () => void) => (): void => {
     if (router.route.screen !== 'cluster') router.go('cluster');
     change();

@@ -1,4 +1,4 @@
-// The palette's help, lessons and glossary terms.
+// Builds the palette's commands for help, lessons and glossary terms.
 
 import BookOpen from '@lucide/svelte/icons/book-open';
 import { lessons } from '../../../main/rehearsal/timeline/course.ts';
@@ -11,8 +11,8 @@ import type { PaletteCommand } from './command.ts';
 const termsMax = 4;
 
 /**
- * Builds the help command, and commands for the lessons and glossary terms that contain the typed words. Listing all of
- * them would bury the other actions.
+ * Returns the help command, plus the lessons and glossary terms that match the typed words. They are not listed by
+ * default, because they would bury the other commands.
  */
 export function buildLearnCommands({ router, screen }: Page, typed: string): PaletteCommand[] {
   const help: PaletteCommand = {

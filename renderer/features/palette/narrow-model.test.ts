@@ -12,7 +12,7 @@ const model = buildClusterModel(
 );
 const found = (typed: string): readonly string[] => filterModelByName(model, typed, 2).topics.map(({ topic }) => topic);
 
-test('keeps only the topics that match the typed name when there are too many', () => {
+test('keeps only the matching topics if the cluster has more topics than the limit', () => {
   expect(found('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
   expect(found('kill leader of payments-0')).toEqual(['payments']);
   expect([...filterModelByName(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
@@ -23,7 +23,7 @@ test('keeps all topics when no name is typed or the limit is not exceeded', () =
   expect(filterModelByName(model, 'zebra', 10)).toBe(model);
 });
 
-test('finds a name that ends in a number or is also a command word', () => {
+test('finds topics named "topic-7" and "messages", although those look like parts of a command', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
     filterModelByName(buildClusterModel(testClusterView({ topics: many.map((name) => testTopic(name, 1)) })), typed, 2)

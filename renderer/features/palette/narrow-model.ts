@@ -8,8 +8,8 @@ const labelWords = new Set(
 );
 
 /**
- * Returns the model with only the matching topics and groups, direct matches first. If neither count exceeds `max`, the
- * model is returned unchanged.
+ * Returns the model with only the topics and groups that match the typed text, best matches first. A model with at most
+ * `max` topics and at most `max` groups is returned unchanged.
  */
 export function filterModelByName(model: ClusterModel, typed: string, max: number): ClusterModel {
   if (model.topics.length <= max && model.groups.length <= max) return model;
@@ -17,8 +17,7 @@ export function filterModelByName(model: ClusterModel, typed: string, max: numbe
   const names = words.filter((word) => !labelWords.has(word));
   const isNamed = (name: string): boolean =>
     names.length === 0 ? words.some((word) => name.includes(word)) : names.every((word) => name.includes(word));
-  // Match each word without its numeric suffix, since `orders-3` may be a partition of `orders`. If no name is typed,
-  // every topic and group matches.
+  // Also match each word without its numeric suffix, because `orders-3` may mean a partition of `orders`.
   const parts = names.map((word) => word.replace(/-\d+$/, ''));
   const mayBeMeant = (name: string): boolean => parts.every((word) => name.includes(word));
   const ranked = <Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly Item[] => {

@@ -11,12 +11,14 @@ const commands: readonly Pick<PaletteCommand, 'group' | 'label' | 'hint'>[] = [
   { group: 'This screen', label: 'Delete…' },
 ];
 
-/** Ranks with a fuzzy matcher that accepts everything, the worst case for destructive commands. */
+/**
+ * Returns the labels in ranked order. The fuzzy matcher accepts everything, so it cannot hide a destructive command.
+ */
 const labelsFor = (typed: string): string[] =>
   rankCommands(commands, typed, () => 1).flatMap(([, found]) => found.map(({ label }) => label));
 
 test.each(['customer-911', 'kil', 'sigkill', 'kill-switch', 'kill the lights', 'del'])(
-  '"%s" offers the message search first and no destructive command',
+  'typing "%s" offers the message search first and no destructive command',
   (typed) => {
     expect(labelsFor(typed)).toEqual(['Search orders', 'Open broker 2']);
   },
@@ -41,7 +43,7 @@ test('lists every command in group order when no text is typed', () => {
   expect(groups).toEqual(['This screen 1', 'Brokers 3', 'Topics 1', 'Search 1']);
 });
 
-test('a glossary term with the typed name ranks first, unless a screen has that name', () => {
+test('typing a glossary term ranks that term first, unless a screen has the same name', () => {
   const items = [
     { group: 'Drills', label: 'Minority partition', hint: 'No split brain between brokers' },
     { group: 'Learn', label: 'Glossary: Split brain' },

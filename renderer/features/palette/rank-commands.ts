@@ -4,21 +4,20 @@
 import { type PaletteCommand, commandGroups } from './command.ts';
 
 /**
- * The first words of the labels of destructive commands. Commands are classified by label, because those generated from
- * a screen's buttons carry no other information.
+ * A command is destructive if its label starts with one of these verbs. The label is used because commands generated
+ * from a screen's buttons have no other metadata.
  */
 const destructiveVerbs: ReadonlySet<string> = new Set(
   'abort cancel close cut delete disconnect elect fail freeze kill move power remove restart slow stop'.split(' '),
 );
 
 /**
- * The lowest score of a command that contains every typed word. Such commands score from 1 to 2 and rank first,
- * followed by the message search and then by fuzzy matches.
+ * The base score of a command that contains every typed word. Its fuzzy score (0 to 1) is added, so it ranks above the
+ * message search and above purely fuzzy matches.
  */
 const wordMatchScore = 1;
 /**
- * The score of a glossary term whose name equals the typed text. It ranks above all word matches, but below a command
- * with exactly that name.
+ * The score of a glossary term whose name equals the typed text. Only a command with exactly that label ranks higher.
  */
 const exactTermScore = 3;
 const exactLabelScore = 4;

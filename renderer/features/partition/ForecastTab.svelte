@@ -30,7 +30,9 @@
 
   type Props = {
     view: PartitionView;
-    /** If true, the forecast refreshes periodically. The lab uses this while the user waits for a cleanup. */
+    /**
+     * Whether to refresh the forecast periodically. The Labs screen sets this while the user waits for the log cleaner.
+     */
     isFollowed?: boolean;
   };
   const { view, isFollowed = false }: Props = $props();
@@ -60,8 +62,8 @@
   };
   type Change = { readonly before: LogState; readonly after: LogState };
   /**
-   * `seen` is the latest observed state of the log. `cleaned` and `deleted` hold its state before and after the last
-   * observed compaction and retention deletion.
+   * The log's state at the last refresh. If the next refresh finds that compaction or retention has run, both states
+   * are kept in `cleaned` or `deleted`.
    */
   let seen: LogState | null = null;
   let cleaned = $state.raw<Change | null>(null);
@@ -90,7 +92,8 @@
   $effect(() => {
     void place;
     [seen, cleaned, deleted] = [null, null, null];
-    // Do not track `view`. It is replaced on every delta, and each refresh sends requests that scan the log.
+    // Do not track `view`. It is replaced on every cluster update, and each refresh makes the broker's log be scanned
+    // again.
     untrack(refresh);
   });
 
@@ -121,9 +124,11 @@
   const until = (atMs: number): string =>
     atMs <= loadedAtMs ? 'at the next check' : `in ${formatDuration(atMs - loadedAtMs)}`;
   const refusal = $derived(listed.refusal ?? configured.refusal ?? preview.refusal);
-  /** The forecast needs both the configs and the segment list. */
   const isKnown = $derived(configured.value !== null && listed.value !== null);
-  /** Whether the topic is compacted. If it is not, the compaction numbers are labeled as hypothetical. */
+  /**
+   * False once the configs show that the topic is not compacted. The compaction figures are then labeled as
+   * hypothetical.
+   */
   const isCompacted = $derived(configured.value === null || configs.compacts);
   const tiles = $derived<readonly MetricTile[]>([
     {

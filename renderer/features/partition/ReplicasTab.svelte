@@ -27,7 +27,8 @@
   const rows = $derived(buildLeaderEpochRows(logs));
   const start = $derived(view.logStartOffset ?? 0);
   const end = $derived(Math.max(start + 1, ...view.replicas.map((replica) => replica.logEndOffset ?? 0)));
-  // Give the last tenth of the log half of the width, because that is where replicas differ.
+  // The offset at which the right half of the bar starts. That half shows only the newest tenth of the log (at least 20
+  // offsets), because replicas differ at their ends.
   const tail = $derived(Math.max(start, Math.floor(end - Math.max(20, (end - start) / 10))));
   function share(offset: number): number {
     const inTail = end === tail ? 0 : (offset - tail) / (end - tail);

@@ -71,7 +71,7 @@
   $effect(() => {
     if (baseOffset === null) return;
     const at = { ...place, baseOffset };
-    // Request the batch list first, so that it appears before the drawing's hundreds of index lines.
+    // Request the batch list before the indexes, so that drawing hundreds of index entries does not delay the list.
     void loadBatches(0, true);
     void indexes.load(cluster.bridge.request('segment.indexes', at));
   });
@@ -93,7 +93,7 @@
     }
   }
 
-  // The Messages screen links here with a record's offset in the `find` parameter.
+  // Jump to the offset in the URL's `find` parameter, which the Messages screen sets in its "In segment" link.
   $effect(() => {
     const offset = router.query('find');
     if (offset === '' || !listed.value) return;
@@ -115,7 +115,9 @@
     }
   }
 
-  /** Loads the page of batches that starts at position `at`, unless that batch is already listed. */
+  /**
+   * Loads the page of batches that starts at file position `at`, unless the batch at that position is already listed.
+   */
   async function show(at: number): Promise<void> {
     if (!batches.some((batch) => batch.position === at)) await loadBatches(at, true);
   }

@@ -6,7 +6,7 @@ import type { RetentionConfigs } from '../../../main/contract/retention-configs.
 
 export type SegmentRetention = {
   readonly segment: SegmentView;
-  /** When the segment's newest record becomes older than retention.ms, or null if it never expires. */
+  /** The time at which the segment's newest record exceeds retention.ms, or null if the segment never expires. */
   readonly expiresAtMs: number | null;
   /** Whether the next retention check will delete the segment because the log exceeds retention.bytes. */
   readonly isOverSize: boolean;
@@ -33,7 +33,10 @@ export function forecastRetention(
   });
 }
 
-/** Returns the number of offsets in a segment, or null if the segment was written after `endOffset` was reported. */
+/**
+ * Returns the number of offsets in a segment. Returns null for an active segment whose records are all newer than the
+ * reported `endOffset`.
+ */
 export function countSegmentOffsets(
   { baseOffset, nextBaseOffset, logBytes }: SegmentView,
   endOffset: number,

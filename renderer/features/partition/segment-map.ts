@@ -11,7 +11,7 @@ export type IndexPointer = {
   readonly timestamp: number | null;
 };
 
-/** Maximum number of lines per index. More would merge into a gray area. */
+/** The approximate maximum number of lines drawn per index. More lines would merge into a gray area. */
 const pointersMax = 120;
 
 /** Returns the lines for offset index entries, which store their file position directly. */
@@ -26,7 +26,8 @@ export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes
 }
 
 /**
- * Returns the lines for time index entries. They store an offset, whose position is interpolated from the offset index.
+ * Returns the lines for time index entries. Such an entry stores only an offset, so its file position is interpolated
+ * from the offset index.
  */
 export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],

@@ -1,4 +1,7 @@
-<!-- The form that starts a probe: the program's command, its topics and the delivery guarantee to test. -->
+<!--
+  The form that starts a probe, which runs the user's program and injects a fault at each of its requests. It asks for
+  the command, the topics and the delivery guarantee to test.
+-->
 <script lang="ts">
   import * as v from 'valibot';
   import Play from '@lucide/svelte/icons/play';

@@ -1,4 +1,7 @@
-<!-- The live view of a running probe: its progress, the results so far and the program's output. -->
+<!--
+  The live view of a probe (a fault injection test of the user's program): its progress, the results so far and the
+  program's output.
+-->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import type { ProbeView } from '../../../main/contract/probe-views.ts';

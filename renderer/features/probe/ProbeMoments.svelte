@@ -1,5 +1,6 @@
 <!--
-  Lists the program's requests in order, with the result of each fault injected there. Each result links to its replay.
+  Lists the Kafka requests that the tested program sends, each with the results of the faults injected at that request.
+  Each result links to its replay.
 -->
 <script lang="ts">
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';

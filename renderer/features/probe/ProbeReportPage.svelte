@@ -1,4 +1,7 @@
-<!-- A probe's report: the findings with suggested fixes, followed by the result of every injected fault. -->
+<!--
+  The report of a probe (a fault injection test of the user's program): the findings with suggested fixes, then the
+  result of every injected fault.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';

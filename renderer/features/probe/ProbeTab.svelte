@@ -1,4 +1,7 @@
-<!-- The "Your program" tab: the probe form or the running probe, and the saved probes. -->
+<!--
+  The "Your program" tab, which tests the user's program under injected faults. It shows the form or the running test,
+  and earlier results.
+-->
 <script lang="ts">
   import type { ProbeSummary } from '../../../main/contract/probe-views.ts';
   import { getPage } from '../../state/context.ts';
@@ -9,7 +12,10 @@
   import ProbeLive from './ProbeLive.svelte';
 
   const { probes, router } = getPage();
-  /** Id of the probe that this tab saw running. Its report opens automatically when it finishes. */
+  /**
+   * The id of the probe that was running while this tab was open. Its report opens automatically if it ends without an
+   * error.
+   */
   let watched = $state<string | null>(null);
   $effect(() => {
     const { current } = probes;

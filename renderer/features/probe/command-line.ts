@@ -1,5 +1,5 @@
-// Splits a typed command into the program and its arguments. No shell is involved: quotes group words, and all other
-// characters are literal, including the backslashes of Windows paths.
+// Splits a typed command into the program and its arguments, without a shell. Quotes group words. A backslash escapes
+// only a quote character, so Windows paths need no escaping.
 
 /** Returns the words of the command, or null if a quote is not closed. */
 export function splitCommand(line: string): readonly string[] | null {

@@ -33,7 +33,8 @@
   let secondsFit = $state(true);
   let bytesFit = $state(true);
   /**
-   * Estimated seconds per preset: both phases plus setup, and with a kill also the downtime, restart and verification.
+   * The estimated seconds per preset, for setup and the throughput and latency phases. Killing a leader adds time for
+   * its restart and for reading the log back.
    */
   const aboutSecondsEach = $derived(seconds * 2 + 2.5 + (withKill ? 7 + seconds : 0));
   const round = $derived.by(() => {

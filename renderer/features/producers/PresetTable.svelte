@@ -44,7 +44,7 @@
   const hasKill = $derived(results.some((result) => result.kill !== null));
   let open = $state<string | null>('acks');
 
-  /** Returns a setting's explanations, merging identical ones in adjacent columns. */
+  /** Returns the table cells that explain a setting. Adjacent presets with the same explanation share one cell. */
   function sentencesOf(name: string): readonly { readonly sentence: string; readonly columns: number }[] {
     const cells: { sentence: string; columns: number }[] = [];
     for (const preset of presets) {

@@ -48,7 +48,7 @@ it('findBestPresets picks no winner if the presets tie or the row counts lost re
   expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it("findBestPresets picks no winner if the presets' rounds overlap, and noisyMachineWarning reports the spread", () => {
+it('a noisy benchmark whose presets have overlapping results gets a warning and no winner', () => {
   const [rate] = performanceMetricRows;
   const measured = (preset: string, ...rates: number[]): PresetBenchmarkResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -69,7 +69,7 @@ it('a leader kill test that loses a single record is reported as "lost"', () => 
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('a leader kill test that an unsafe preset passes is labeled "by chance"', () => {
+it('an unsafe preset that passes the leader kill test is labeled "by chance"', () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

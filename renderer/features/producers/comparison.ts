@@ -147,9 +147,14 @@ export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenc
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
 
-/** If a preset's rounds spread by more than this fraction of their median, machine noise dominates the result. */
+/**
+ * The largest acceptable spread of a preset's throughput across rounds, as a fraction of the median. A larger spread
+ * means that the machine was too busy.
+ */
 const spreadMax = 0.35;
-/** The minimum relative advantage that makes a preset the best. A smaller one may be due to chance. */
+/**
+ * The fraction by which a preset must beat the others to be marked as the best. A smaller lead may be due to chance.
+ */
 const leadMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
@@ -165,8 +170,8 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
 }
 
 /**
- * Returns the presets with the best value in a row. The set is empty if all presets tie, or if another preset's best
- * round comes within `leadMin` of a winner's worst round.
+ * Returns the presets with the best value in a row. A winner's worst round must beat every other preset's best round by
+ * more than `leadMin`. The set is empty if there is no such winner, if all presets tie, or if the row is not ranked.
  */
 export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();

@@ -68,7 +68,7 @@
   );
   const chosen = $derived(Number(router.query('offset') || NaN));
   const selected = $derived(all.find((row) => row.offset === chosen));
-  /** Summarizes how far each node has replicated the log. This is unknown for a node that is down or frozen. */
+  /** A text that lists the nodes that are behind in the metadata log or are not running. */
   const progress = $derived.by(() => {
     const { quorum } = model.current.facts;
     const parts = model.current.brokers.flatMap(({ id, process }) => {

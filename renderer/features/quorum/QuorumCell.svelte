@@ -1,4 +1,6 @@
-<!-- One node of the metadata quorum in the matrix: its role, epoch, vote and election timeout. -->
+<!--
+  A cell of the Cluster screen's matrix that shows one KRaft quorum node: its role, epoch, vote and election timeout.
+-->
 <script lang="ts">
   import { getPage, getModel } from '../../state/context.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
@@ -13,7 +15,8 @@
   const { cluster } = getPage();
   const model = getModel();
 
-  // Ignore the last report of a node that is not running. A frozen leader, for example, still believes that it leads.
+  // True if the node is not running. Its last reported role is then ignored, because a frozen leader would still appear
+  // as the leader.
   const silent = $derived(
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );
@@ -22,7 +25,8 @@
   const deadlineMs = $derived(
     silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
-  // A follower's election timeout resets with every fetch, so show the countdown only when there is no running leader.
+  // Whether to show the countdown to an election. It is hidden while a leader is running, because every fetch resets
+  // it.
   const pressing = $derived.by(() => {
     const { leaderId } = model.current.facts.quorum;
     const leader = model.current.brokers.find((broker) => broker.id === leaderId);

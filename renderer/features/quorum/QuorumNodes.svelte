@@ -14,7 +14,7 @@
   const refreshMs = 1000;
 
   const quorum = $derived(model.current.facts.quorum);
-  // Do not start from the cached response, because its fetch times would be stale.
+  // Do not initialize this from the response cache, because the cached last-fetch times would be stale.
   const described = new RequestState<QuorumDescription>();
   $effect(() => {
     const reload = (): void => {

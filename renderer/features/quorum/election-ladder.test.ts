@@ -59,7 +59,7 @@ it('separates two elections after a quiet period', () => {
   ]);
 });
 
-it('a restarted node that finds the existing leader starts no election, and a failed pre-vote keeps the leader', () => {
+it('a node that finds the existing leader again is not reported as electing a new one', () => {
   const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],

@@ -32,10 +32,7 @@ export type Election = {
   readonly epoch: number;
   readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
-  /**
-   * The previous leader, if the election had no winner and that leader stayed in place. Null if there was a winner or
-   * the leader is unknown.
-   */
+  /** The previous leader, if it stayed the leader because the election had no winner. Otherwise null. */
   readonly kept: number | null;
   readonly beganMs: number;
   /** Time from the first step until a leader was elected, or null if none was. */
@@ -73,9 +70,9 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether this event shows a node merely rediscovering the existing leader. That is the case if the node became a
-    // follower in the epoch in which the election began, or in an epoch whose winner is known. In any other epoch, the
-    // node is following a new leader whose election is missing from the journal.
+    // Whether the node follows a leader that already existed before this election. That is true for the epoch in which
+    // the election began, and for any epoch whose winner has been seen. A leader of any other epoch is new, and its
+    // election is missing from the journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;
@@ -85,8 +82,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
       current.wonMs = atMs;
     }
   }
-  // Drop the groups in which nodes only became followers. A node that restarts and follows the existing leader does not
-  // count as an election.
+  // Drop the entries whose only steps are nodes becoming followers. A restarted node that follows the existing leader
+  // is not an election.
   return elections
     .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {
@@ -98,8 +95,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
 }
 
 /**
- * Whether an event belongs to the election that ended in `epoch`. This includes vote responses that arrive after the
- * winner is known.
+ * Whether an event belongs to the election that was won in `epoch`, such as a vote response that arrives after the win.
  */
 function belongs({ entry }: JournalEvent, epoch: number): boolean {
   return 'epoch' in entry && entry.epoch <= epoch;

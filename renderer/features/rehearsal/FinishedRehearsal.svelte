@@ -1,4 +1,7 @@
-<!-- One finished run of a rehearsal: its verdict, the comparison with the prediction, the replay and the steps. -->
+<!--
+  The result of a rehearsal, which reproduces an outage on a temporary clone of the cluster. It shows the verdict, the
+  comparison with the prediction, the replay and the steps.
+-->
 <script lang="ts">
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import RunCharts from '../drills/RunCharts.svelte';
@@ -11,8 +14,8 @@
 
   let soughtMs = $state<number | null>(null);
   /**
-   * The replay opens at the end of the last step, where the outage's effects were measured, so that the diagram shows
-   * the observed state.
+   * The replay position. It starts at the end of the last step, so that the diagram shows the cluster during the
+   * measured outage.
    */
   const atMs = $derived(soughtMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
   const onseek = (ms: number): void => void (soughtMs = Math.max(0, Math.round(ms)));

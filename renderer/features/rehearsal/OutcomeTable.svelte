@@ -1,4 +1,7 @@
-<!-- A rehearsal's prediction beside what was observed on the clone, with every disagreement. -->
+<!--
+  Compares the predicted effects of an outage with those observed on a clone of the cluster, and highlights the
+  differences.
+-->
 <script lang="ts">
   import type { RehearsalResult } from '../../../main/contract/rehearsal-result.ts';
   import {

@@ -1,4 +1,7 @@
-<!-- The latest rehearsal of the cluster: the drill while it runs, and then its runs without and with the fix. -->
+<!--
+  The page of the latest rehearsal, which reproduces an outage on a temporary clone of the cluster. It shows live
+  progress, and afterwards the results with and without the suggested fix.
+-->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { onMount, untrack } from 'svelte';
@@ -25,7 +28,7 @@
 
   const loaded = new RequestState<RehearsalView | null>();
   const action = new RequestState<unknown>();
-  /** The latest update of a running rehearsal. It is cleared once the finished runs have been loaded. */
+  /** The latest progress event of the running rehearsal. It is cleared once the final result has been loaded. */
   let pushed = $state.raw<RehearsalProgress | null>(null);
   let wanted = $state<'original' | 'fixed'>('fixed');
 

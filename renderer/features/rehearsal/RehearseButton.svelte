@@ -1,4 +1,7 @@
-<!-- Starts a rehearsal of a finding or a what-if, and opens its page. -->
+<!--
+  A button that reproduces an outage from the Health screen on a temporary clone of the cluster, and opens the
+  Rehearsal page.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';

@@ -35,7 +35,7 @@
 
   const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
   const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
-  /** Faults since the clients' first recorded request, newest first. */
+  /** The most recent faults since the first recorded request of either client, newest first. */
   const faults = $derived(
     model.current.events
       .filter((event) => {
@@ -50,8 +50,8 @@
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
   /**
-   * The end of the analyzed time range. It lags the engine's clock slightly, because brokers may not have reported the
-   * latest requests yet. It advances in steps, because each new value causes a rescan of all requests.
+   * The end of the analyzed time range. It lags the current time, because brokers report requests with a delay. It is
+   * rounded down to `pushMs`, because every change causes all requests to be analyzed again.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));

@@ -1,7 +1,7 @@
 <!--
-  Shows pending holds (faults that intercept one protocol message) and the messages they have caught, with their
-  content, the sender's timeout and the events that followed. The user releases or drops a message here. The last
-  message stays visible until the user closes it, because its effects appear later.
+  Shows the protocol messages that a `hold` fault has intercepted, and lets the user release or drop them. It shows a
+  message's content, its sender's timeout and the events since it was held. A released or dropped message stays visible
+  until the user closes it, because its effects appear later.
 -->
 <script lang="ts">
   import { describeHeldMessage, describeHoldTarget } from '../../../main/core/fault-text.ts';
@@ -25,7 +25,7 @@
 
   const openedMs = cluster.engineNowMs;
   const sentencesMax = 4;
-  /** Events more than this long after the release or drop are unlikely to be caused by it. */
+  /** How long after a message is released or dropped events are still listed as its consequences. */
   const aftermathMs = 10_000;
 
   const holds = $derived(
@@ -44,7 +44,6 @@
     if (event === undefined || end === null || event.wallMs < openedMs || end.faultId === closedId) return null;
     return { id: end.faultId, fault: end.fault, held: end.held, event };
   });
-  /** The message whose details are shown. */
   const shown = $derived<Caught | null>(caught ?? ended);
   const isOver = $derived(caught === null);
   const shownId = $derived(shown?.id ?? null);
@@ -69,7 +68,10 @@
     return entry.kind === 'message.released' || entry.kind === 'message.dropped' ? entry : null;
   }
   let region = $state<HTMLElement>();
-  /** The clicked button disappears with its message, so move focus to the section that shows the result. */
+  /**
+   * Waits for a release, drop or cancellation, then focuses the section. The clicked button is removed, so focus would
+   * otherwise be lost.
+   */
   async function decide(fate: Promise<void>): Promise<void> {
     await fate;
     region?.focus();
@@ -89,7 +91,7 @@
           })
           .slice(-sentencesMax),
   );
-  /** The requests that the same client sent after the held message. */
+  /** A summary of the latest requests that the held message's client has sent since then. */
   const requested = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;

@@ -1,4 +1,7 @@
-<!-- A dialog that holds the next matching message, selected by sender, receiver, API, and request or response. -->
+<!--
+  A dialog that adds a `hold` fault, which intercepts the next matching request or response. The user chooses the
+  sender, the receiving broker and the API.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
@@ -14,7 +17,10 @@
   type Props = {
     clients: readonly ClientView[];
     requests: readonly RequestView[];
-    /** The preselected link as `from:to`, such as `2:1`, `clients:1` or `1:clients`. Other values mean any client. */
+    /**
+     * The preselected sender and receiver as `from:to`, such as `2:1`, `clients:1` or `1:clients`. Any other value
+     * preselects "any client".
+     */
     link: string;
     onclose: () => void;
   };
@@ -26,12 +32,15 @@
   const clientIds = $derived([
     ...new Set(clients.flatMap(({ kind, clientId }) => (kind === 'client' && clientId !== null ? [clientId] : []))),
   ]);
-  // Brokers send no requests to clients, so a link to the clients means a response.
+  // Brokers send no requests to clients, so a link such as `1:clients` preselects the response from broker 1.
   const [source = 'clients', target = ''] = untrack(() => link).split(':');
   const isToClients = target === 'clients';
   /** The sender: `clients`, a broker id, or `client ` followed by a client id. */
   let from = $state(isToClients || !/^\d+$/.test(source) ? 'clients' : source);
-  /** The receiving broker. While it is 0, it defaults to the broker that last received a matching request. */
+  /**
+   * The id of the receiving broker, or 0 if none is chosen yet. It is then set to the broker that last received a
+   * matching request.
+   */
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');
   let message = $state<MessageHold['message']>(isToClients ? 'answer' : 'request');

@@ -1,4 +1,4 @@
-<!-- One request's bar in the waterfall column. Its phases differ in fill as well as in color. -->
+<!-- One request's bar in the waterfall column. Each phase has its own color, and some are also outlined or hatched. -->
 <script lang="ts">
   import type { RequestView } from '../../../main/contract/request-views.ts';
   import { requestPhases, phaseDurationsText, requestDurationMs } from './request-words.ts';

@@ -51,7 +51,7 @@ test('lists the steps from the first failure to the first success, merging repea
   expect(findOutage(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
-test('the timeline draws failures on top of successes, and extends an in-flight request to the end of the time range', () => {
+test('the timeline draws a failure on top of a success, and draws an in-flight request up to the right edge', () => {
   const requests = [
     request(1, 0, { errors: [notLeaderError] }),
     request(2, 0),
@@ -65,7 +65,7 @@ test('the timeline draws failures on top of successes, and extends an in-flight 
   ]);
 });
 
-test("counts a gap in a busy client's requests as an outage, because a dead broker reports no errors", () => {
+test('findOutage treats a long silence of a busy client as an outage, even without errors', () => {
   const busy = Array.from({ length: 30 }, (_, index) => request(index, index * 20 + (index < 10 ? 0 : 900)));
   const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
   const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];

@@ -18,7 +18,10 @@ export type SimilarRequestGroup = {
   readonly outcome: string;
   readonly isFailed: boolean;
   readonly count: number;
-  /** Duration of the slowest request in the group. `summarizeRequests` reports the first request's duration instead. */
+  /**
+   * The duration of the group's slowest request. In groups from `summarizeRequests`, it is the duration of the first
+   * request.
+   */
   readonly tookMs: number;
 };
 
@@ -37,12 +40,13 @@ export type ClientBehavior = {
   /** Time from the end of a failed attempt to its retry, or null if nothing was retried. */
   readonly pauseMs: { readonly median: number; readonly max: number } | null;
   /**
-   * Total time from an error that implies stale metadata until a response corrects it, or null if there was no such
-   * error.
+   * The total time that the client had stale metadata, or null if it never did. Each period runs from a lost request or
+   * an error that requires a metadata refresh until the next successful response.
    */
   readonly staleMs: number | null;
   /**
-   * The client's main API and its longest time without a success, or null if the client neither produces nor fetches.
+   * The longest time without a successful request of the client's main API (see `workApis`). Null if the client neither
+   * produces nor fetches.
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */
@@ -50,16 +54,13 @@ export type ClientBehavior = {
   readonly lanes: readonly ClientTimelineRow[];
 };
 
-/**
- * Candidates for a client's main API, by priority. For a client that both produces and fetches, Produce is the main
- * API.
- */
+/** A client's main API is the first of these that it uses. */
 const workApis = ['Produce', 'Fetch', 'ShareFetch'];
 export const recoveryStepsMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
 const places = 400;
 /**
- * A gap between successful requests counts as an outage if it lasts at least `silenceMsMin` and at least
+ * The minimum gap between successful requests that counts as an outage. The gap must also be at least
  * `silencePausesMin` times the median gap.
  */
 const silenceMsMin = 250;
@@ -93,8 +94,8 @@ export function analyzeClient(
 }
 
 /**
- * Finds a client's outage after `fromMs`, or returns null if it had none. An outage is marked by failed requests or by
- * unusual silence, because a dead broker records no errors and a busy client simply goes quiet.
+ * Returns the client's outage after `fromMs`, or null if it had none. Both failed requests and an unusually long
+ * silence count as an outage. Silence matters because requests to a dead broker are never recorded.
  */
 export function findOutage(requests: readonly RequestView[], fromMs: number, nowMs: number): ClientOutage | null {
   const later = requests.filter((each) => endOf(each) >= fromMs);
@@ -155,8 +156,8 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // A successful Produce or Fetch also ends the stale period, because a client can learn the new leader from those
-    // responses without a Metadata request (KIP-951).
+    // A success of the client's main API (Produce or Fetch) also ends the stale period. A client can learn the new
+    // leader without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;

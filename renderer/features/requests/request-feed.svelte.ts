@@ -1,5 +1,5 @@
-// A bounded list of requests for the Requests screen: the recent ones at opening, followed by pushed ones. Brokers
-// report requests only while there is a subscriber.
+// The bounded request list of the Requests screen. It loads the recent requests once and then appends those pushed by
+// the brokers. Brokers report requests only while there is a subscriber.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { ClientView, RequestsPush, RequestView } from '../../../main/contract/request-views.ts';
@@ -16,7 +16,7 @@ export class RequestFeed {
   dropped = $state(0);
   #own = $state.raw(noClients);
   #brokers = $state.raw(noClients);
-  /** Highest request id at the last clear. Late updates to cleared requests are ignored. */
+  /** The highest request id when the user last cleared the list. Late updates to requests up to this id are ignored. */
   #clearedTo = 0;
   readonly #bridge: Bridge;
 
@@ -38,8 +38,7 @@ export class RequestFeed {
       if (push.clients !== null) this.#own = { clients: push.clients, clientCount: push.clientCount };
       this.#add(push.requests);
     });
-    // If this request fails, the list lacks only the requests from before the subscription. The subscription itself is
-    // restored on reconnect.
+    // Load the requests from before the subscription. A failure is ignored, because new requests still arrive.
     this.#bridge.request('requests.recent', {}).then(
       (recent) => this.#add(recent),
       () => undefined,
@@ -85,7 +84,8 @@ function mergeRequests(
   for (const request of arrived) {
     if (request.id > clearedTo && request.wallMs >= oldest) newer.set(request.id, request);
   }
-  // Index only the new requests. Hundreds arrive five times per second, while thousands are already known.
+  // Look up the known requests in a map of the new ones, which is cheaper than indexing the known ones. Hundreds arrive
+  // five times per second, but thousands are known.
   const merged = known.map((request) => {
     const now = newer.get(request.id) ?? request;
     newer.delete(request.id);

@@ -4,7 +4,7 @@ import type { RequestView } from '../../../main/contract/request-views.ts';
 import { describeRequestOutcome } from './request-words.ts';
 
 export type RequestFilter = {
-  /** A ClientView key, or an empty string for all clients. */
+  /** The `key` of the client whose requests are shown, or an empty string for all clients. */
   readonly client: string;
   readonly api: string;
   readonly broker: string;

@@ -12,11 +12,11 @@
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
   /**
    * `level` is the effective compatibility level, or null if the registry does not reveal it. `own` holds the subject's
-   * own settings once they are loaded.
+   * own settings, and is undefined until they are loaded.
    */
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
-  /** An option value that cannot collide with a compatibility level. */
+  /** The value of the option that makes a subject use the registry's default level. */
   const byDefault = 'default';
   const shown = $derived(own?.level === null ? byDefault : (level ?? ''));
 
@@ -32,7 +32,8 @@
   }
 
   /**
-   * Sets the compatibility level. A single arrow key press can trigger this by accident, so the notice offers an undo.
+   * Sets the compatibility level. The success notice offers an undo, because one arrow key press in the select is
+   * enough to change the level by accident.
    */
   async function set(chosen: string, before: string): Promise<boolean> {
     const named = compatibilityLevels.find((each) => each === chosen) ?? null;

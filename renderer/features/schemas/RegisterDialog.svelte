@@ -35,7 +35,7 @@
   const { subject, latest, onclose, onregistered }: Props = $props();
   const { cluster, notices, clusterPreferences } = getPage();
 
-  // The component is recreated each time the dialog opens, so initial values suffice.
+  // The component is recreated each time the dialog opens, so the props need to be read only once.
   // svelte-ignore state_referenced_locally
   let name = $state(subject ?? '');
   // svelte-ignore state_referenced_locally
@@ -47,12 +47,12 @@
     (latest?.references ?? []).map((each) => `${each.name} = ${each.subject} ${each.version}`).join('\n'),
   );
   let check = $state.raw<SchemaCheckResult | null>(null);
-  /** The error of the compatibility check request, or null. */
+  /** The error if the compatibility check itself failed, or null. */
   let unchecked = $state.raw<ErrorResponse | null>(null);
   let checkedAgain = $state(0);
 
-  // The unsent input is stored under the subject's latest version number, so that an old draft never hides a newer
-  // version of the schema.
+  // Remembers the unsent draft. Its key includes the subject's latest version, so a draft of an older version is not
+  // restored.
   const memory = rememberForm(
     clusterPreferences,
     untrack(() => `registerSchema:${latest?.version ?? 0}:${subject ?? ''}`),

@@ -20,7 +20,7 @@
 
   const { subject }: { subject: string } = $props();
   const { cluster, router, notices } = getPage();
-  // The component is recreated when the subject changes.
+  // Reading `subject` once is enough, because the component is recreated when it changes.
   // svelte-ignore state_referenced_locally
   const loaded = new RequestState(cluster.responses.last('schemas.subject', { subject }));
   const row = new RequestState<readonly SubjectView[]>();
@@ -29,8 +29,8 @@
   const selected = $derived(numbers.find((number) => `${number}` === router.query('version')) ?? numbers[0]);
   const chosen = $derived(versions.find(({ version }) => version === selected));
   /**
-   * The selected version number if that version still has to be loaded. An external registry returns older versions
-   * only on request.
+   * The selected version's number while its schema is not loaded yet. For an external registry, older versions are
+   * loaded on demand.
    */
   const missing = $derived(chosen === undefined ? selected : undefined);
 

@@ -13,7 +13,7 @@ test('requests only the visible subjects out of thousands, once each', async () 
   let level = 'FULL';
   const rows = new SubjectRows((subjects) => {
     asked.push(subjects);
-    // These credentials may not read the settings of s4001.
+    // Simulate a login that is not allowed to read the settings of s4001.
     const own = (subject: string) => (subject === 's4001' ? {} : { level });
     return Promise.resolve(subjects.map((subject) => ({ subject, latest, ...own(subject) })));
   });
@@ -37,7 +37,7 @@ test('requests only the visible subjects out of thousands, once each', async () 
   });
 });
 
-test('requests no details for subjects that the subject list already describes in full', async () => {
+test('requests no details for a subject whose latest version and level are already known', async () => {
   const ask = vi.fn();
   new SubjectRows(ask).setVisible([{ subject: 'a', latest, level: null }]);
   await vi.runAllTimersAsync();

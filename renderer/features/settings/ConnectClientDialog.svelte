@@ -1,4 +1,6 @@
-<!-- Shows client code for the displayed cluster. The chosen library and role are remembered. -->
+<!--
+  A dialog that shows client code for the displayed cluster. The user's choices, such as the library, are remembered.
+-->
 <script lang="ts">
   import * as v from 'valibot';
   import { getPage } from '../../state/context.ts';

@@ -27,7 +27,7 @@
   const topics = $derived(model.current.topics.filter((topic) => !topic.internal).map(({ topic }) => topic));
   const topic = $derived(topics.find((each) => each === chosen('topic')) ?? topics[0] ?? 'orders');
   const facts = $derived(model.current.facts);
-  /** Offer no listener choice for an external cluster, or for a local one whose plaintext port is closed. */
+  /** True if there is only one listener to connect to: the cluster is external, or its plaintext port is closed. */
   const isOnly = $derived(facts.external !== null || facts.secured?.isOnlyWay === true);
   const secured = $derived(isOnly || chosen('listener') === 'secured' ? facts.secured : null);
   const role = $derived(chosen('role') === 'consumer' ? 'consumer' : 'producer');

@@ -47,7 +47,7 @@ it('each client library joins a group of its own', () => {
   expect(new Set(groups).size).toBe(snippetLanguages.length);
 });
 
-it('warns on both sides that kafkajs cannot read lz4 without a codec', () => {
+it('both producer and consumer snippets warn that kafkajs cannot read lz4 without a codec', () => {
   expect(generateConsumerSnippet('node', subject)).toMatch(/^\/\/ .*lz4/m);
   const gzip = { ...subject, preset: preset({ ...settings, 'compression.type': 'gzip' }) };
   for (const id of ['java', 'python', 'go', 'kcat', 'properties'] as const) {
@@ -125,7 +125,7 @@ it('the kcat producer snippet has only the produce command', () => {
   expect(generateClientSnippet('kcat', subject).match(/^kcat .*/gm)).toEqual([expect.stringContaining(' -P ')]);
 });
 
-it('includes a client certificate only if the listener requests one', () => {
+it('omits the client certificate if the listener does not request one', () => {
   const files = { authority: '/tls/ca.pem', client: '/tls/client-client.pem' };
   const tls = { clientAuth: 'none', files, certificateEndsMs: null } as const;
   const security = defaultClientSecurity({
@@ -189,10 +189,10 @@ const local = {
   securedSchemaRegistryUrl: 'https://127.0.0.1:19201',
 };
 
-it('uses the local registry URL and credentials that match the selected listener', () => {
+it("a local registry's URL and credentials match the selected listener", () => {
   const open = registrySnippetOptions(local, null);
   for (const { id } of snippetLanguages) {
-    // kcat uses the registry only to consume.
+    // kcat uses the registry only for consuming, so check its consumer snippet.
     const options = { ...subject, registry: open };
     const code = id === 'kcat' ? generateConsumerSnippet(id, options) : generateClientSnippet(id, options);
     expect(code, id).toContain('http://127.0.0.1:19200');

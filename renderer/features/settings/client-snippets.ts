@@ -1,5 +1,5 @@
-// Generates producer code for common client libraries, using this cluster and a preset's settings. Setting names and
-// units follow each library, and unsupported settings are noted in comments.
+// Generates producer code for common client libraries, from this cluster's address and a preset's settings. Each
+// snippet uses its library's own setting names and units, and omits settings that the library lacks.
 
 import {
   franzGoSecuritySettings,
@@ -62,7 +62,7 @@ function valueOf(preset: ProducerPresetView, name: string): string {
   return preset.settings.find((setting) => setting.name === name)?.value ?? '';
 }
 
-/** Returns a comment about the topic setting that acks=all requires, or no lines for other acks values. */
+/** Returns a comment line that explains min.insync.replicas if the preset has acks=all. Otherwise returns no lines. */
 function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   if (valueOf(preset, 'acks') !== 'all') return [];
   return [
@@ -70,14 +70,14 @@ function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly st
   ];
 }
 
-/** Returns a warning if the preset's codec would crash the Node consumer snippet. */
+/** Returns a comment line if kafkajs consumers cannot read the preset's compression codec without an extra package. */
 function codecNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   const codec = valueOf(preset, 'compression.type');
   if (!['lz4', 'snappy', 'zstd'].includes(codec)) return [];
   return [`${comment} kafkajs consumers need a codec package to read ${codec}. Use gzip if they have none.`];
 }
 
-/** Returns a comment about what the authentication mechanism needs besides its settings. */
+/** Returns a comment line with the prerequisites of the SASL mechanism, such as an extra library, if it has any. */
 export function loginNotes(
   { security }: Connection,
   library: 'java' | 'librdkafka',
@@ -135,7 +135,7 @@ function java(subject: SnippetOptions): string {
   ].join('\n');
 }
 
-/** Returns the imports and the `kafka` client. `imported` lists the names to import from kafkajs. */
+/** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
 export function kafkajsClient({ bootstrap, security }: Connection, imported: string): readonly string[] {
   const brokers = bootstrap
     .split(',')

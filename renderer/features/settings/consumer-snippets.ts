@@ -1,4 +1,4 @@
-// Generates consumer code for common client libraries. Each snippet joins a group and prints the topic's records,
+// Generates consumer code for common client libraries. Each program joins a group and prints the topic's records,
 // starting at the oldest one if the group has no committed offset.
 
 import {
@@ -26,8 +26,8 @@ type Options = Omit<SnippetOptions, 'preset'>;
 type Setting = readonly [name: string, value: string];
 
 /**
- * Each library has its own group. In a shared group, the second snippet that a user runs would skip the records that the
- * first has read, or be rejected because the libraries have no assignor in common.
+ * Each snippet uses its own group. In a shared group, a second snippet would skip the records that the first has read.
+ * It could also be rejected, because the libraries have no assignor in common.
  */
 const groupId = (language: SnippetLanguage): string => `my-group-${language}`;
 const groupSettings = (language: SnippetLanguage): readonly Setting[] => [

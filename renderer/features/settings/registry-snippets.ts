@@ -7,8 +7,8 @@ import type { ClusterView, SecuredListenerView } from '../../../main/contract/vi
 export type RegistrySnippetOptions = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
   readonly urls: readonly string[];
   /**
-   * Paths of the PEM files with the trusted CA and with the client's key and certificate. Null means the platform's
-   * trust store and no client certificate, respectively.
+   * `authorityFile` is the PEM file of the trusted CA, or null for the platform's trust store. `clientFile` is the PEM
+   * file with the client's key and certificate, or null if none is needed.
    */
   readonly authorityFile: string | null;
   readonly clientFile: string | null;
@@ -40,7 +40,7 @@ export function registrySnippetOptions(
 
 type Setting = readonly [name: string, value: string];
 
-/** Returns the bearer token settings, which Confluent's clients share across languages. */
+/** Returns the `bearer.auth.*` settings, which have the same names in Confluent's Java and Python clients. */
 function bearerSettings({ login, user, token, cloud }: RegistrySnippetOptions): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const { logicalCluster = '', identityPool = '' } = cloud ?? {};
@@ -110,7 +110,10 @@ export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonl
   ];
 }
 
-/** Returns the HTTP headers for clients without built-in support for OAuth and Confluent Cloud ids. */
+/**
+ * Returns the HTTP headers with the bearer token and the Confluent Cloud ids, for clients that have no settings for
+ * them.
+ */
 function headersOf({ login, cloud }: RegistrySnippetOptions): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const headers: readonly Setting[] = [
@@ -126,7 +129,7 @@ const tokenNote = ({ login, user, token }: RegistrySnippetOptions): readonly str
 
 /**
  * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. It relies on the
- * `readFileSync` import of the producer code.
+ * `readFileSync` import of the preceding Kafka client code.
  */
 export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
@@ -163,7 +166,9 @@ export function kcatRegistrySnippet({ urls, login, user, authorityFile }: Regist
   return [`# Values in Avro are read with: -s value=avro -r ${(urls[0] ?? '').replace('://', from)}`];
 }
 
-/** Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the producer code. */
+/**
+ * Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the preceding Kafka client code.
+ */
 export function goRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const [token, ...ids] = headersOf(registry);

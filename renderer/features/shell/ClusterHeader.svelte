@@ -148,7 +148,7 @@
   .palette:hover {
     background: var(--surface-3);
   }
-  /* In a small window, the address takes precedence over the captions. */
+  /* In a small window, hide the captions to leave room for the bootstrap address. */
   @media (max-width: 1400px) {
     .spare {
       display: none;

@@ -1,5 +1,6 @@
 <!--
-  Shows an external cluster's polling interval and the data that it does not report. It replaces the workload panel.
+  Shows how often an external cluster is polled, and which data it does not report. For external clusters, this panel
+  replaces the workload panel.
 -->
 <script lang="ts">
   import type { ExternalClusterStatus } from '../../../main/contract/views.ts';

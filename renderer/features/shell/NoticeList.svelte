@@ -1,4 +1,4 @@
-<!-- Renders the toast notifications. Warnings and errors stay until they are dismissed. -->
+<!-- Renders the toast notifications. Warnings and errors have no timeout. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { Notices } from '../../state/notices.svelte.ts';
@@ -12,13 +12,13 @@
 
   let section = $state<HTMLElement>();
 
-  /** Resumes the automatic dismissal of notices, unless the pointer or keyboard focus is still inside the list. */
+  /** Lets notices time out again, unless the pointer or the keyboard focus is still inside the list. */
   function leave({ relatedTarget }: MouseEvent | FocusEvent): void {
     const isInside = relatedTarget instanceof Node && section?.contains(relatedTarget) === true;
     notices.hold(isInside || section?.matches(':hover, :has(:focus-visible)') === true);
   }
 
-  /** A removed button fires no pointer-leave event, so resume automatic dismissal explicitly. */
+  /** Removing the hovered notice fires no `pointerleave` event, so let the other notices time out again here. */
   function dismiss(id: number): void {
     notices.dismiss(id);
     notices.hold(false);
@@ -63,10 +63,7 @@
     z-index: 40;
     left: calc(var(--rail-width) + 12px);
     bottom: 38px;
-    /*
-     * Position the notices above the element that has the `--below-notices` anchor. A screen sets that anchor on a row
-     * that notices must not cover.
-     */
+    /* Keep the notices above any element with the anchor name `--below-notices`, so that they do not cover it. */
     bottom: calc(anchor(--below-notices top, 30px) + 8px);
     display: grid;
     gap: 8px;

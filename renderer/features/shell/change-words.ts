@@ -1,4 +1,4 @@
-// Describes the effect of a request for the production confirmation dialog.
+// Describes what a request will change, for the dialog that confirms destructive actions on a production cluster.
 
 type Change = {
   readonly transactionalId?: string;
@@ -11,7 +11,7 @@ type Change = {
   readonly brokerId?: number | null;
 };
 
-/** Returns a verb phrase that completes the sentence “This …”. */
+/** Returns a verb phrase such as "deletes records of orders", which the dialog appends to the word "This". */
 export function describeChange(endpoint: string, input: unknown): string {
   const {
     topics = [],
