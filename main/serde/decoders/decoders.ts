@@ -133,7 +133,10 @@ function framedJson(bytes: Uint8Array, isCut: boolean): DecodeResult | null {
   return { text, kind: isWholeJson ? 'json' : 'text', problem: null, note: `schema id ${schemaIdOf(bytes)}` };
 }
 
-/** Indents JSON without changing numbers or key order. Other text is not reformatted. */
+/**
+ * Indents JSON without changing numbers or key order. Other text is not indented. In both cases, `\uXXXX` escapes of
+ * readable characters are replaced by those characters.
+ */
 export function prettyPrintIfJson(text: string): string {
   return unescapeUnicode(indentJson(text));
 }

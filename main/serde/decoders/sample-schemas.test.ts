@@ -39,7 +39,7 @@ test('decodes and encodes proto2 extensions', () => {
   expect(decoded('protobuf', nested, '0801aa060161').text).toBe('{"id":1,"[Other.id]":"a"}');
 });
 
-test('does not mistake a Protobuf message’s first field for message indexes when the indexes are omitted', () => {
+test('decodes a framed Protobuf message whose message indexes are omitted', () => {
   const hex = '000000001a08011201782204526f6d65';
   expect(decoded('protobuf', readSchemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
   expect(findDecoder('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
@@ -57,13 +57,13 @@ test('encodes fields according to a Protobuf edition’s features, as protoc’s
   expect(() => written({ kind: 'PROTOBUF', text }, '{}')).toThrow('b: this field is required');
 });
 
-test('the Avro schema "bytes" has no length prefix inside Confluent’s framing', () => {
+test('a value with the Avro schema "bytes" has no length prefix inside Confluent’s framing', () => {
   expect(written({ kind: 'AVRO', text: '"bytes"', id: 1 }, '"hello"')).toBe('68656c6c6f');
   expect(decoded('avro', '"bytes"', '0000000001046869').text).toBe('"0x046869"');
   expect(written({ kind: 'AVRO', text: '"bytes"', id: null }, '"hello"')).toBe('0a68656c6c6f');
 });
 
-test('requires a branch name if a value fits two records of a union', () => {
+test('requires a branch name to encode a value that fits two records of an Avro union', () => {
   const id = { name: 'id', type: 'string' };
   const record = (name: string, ...fields: object[]) => ({ type: 'record', name, namespace: 'shop', fields });
   const events = { kind: 'AVRO', text: JSON.stringify([record('Placed', id), record('Cancelled', id)]) } as const;
@@ -92,14 +92,14 @@ test('rejects Avro IDL and Avro protocols with an error that names the format', 
   expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
 
-test('a pasted JSON Schema can refer to those that follow it, and can be a registry response', () => {
+test('accepts a pasted JSON Schema that is followed by its references or wrapped in a registry response', () => {
   const text = readSchemaFixture('order.json') + readSchemaFixture('customer.json');
   expect(() => written({ kind: 'JSON', text }, '{"customer":{"name":1}}')).toThrow('customer.name: "string"');
   const response = JSON.stringify({ schemaType: 'JSON', schema: '{"type":"string"}' });
   expect(() => written({ kind: 'JSON', text: response }, '1')).toThrow('"string" is needed');
 });
 
-test('decodes a long chain of nested Protobuf types, and explains why an overlong Avro chain is rejected', () => {
+test('a chain of 10,000 nested types is decoded in Protobuf, and in Avro is decoded or reported as too long', () => {
   expect(decoded('protobuf', buildChainedTypesSchema('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
   const { text, problem } = decoded('avro', buildChainedTypesSchema('AVRO', 10_000), '0000');
   expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);

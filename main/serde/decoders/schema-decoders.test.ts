@@ -134,8 +134,8 @@ test('Protobuf: decodes scalars, nested messages, maps, packed lists, enums and 
   expect(JSON.parse(decoded.text.replace(/1844\d+/, '"$&"'))).toEqual(protoValue);
 });
 
-test('Protobuf: selects the message by the framing’s indexes and keeps unknown fields', () => {
-  // Schema 1 with message indexes [1] selects Other.
+test('Protobuf: selects the message type by the message indexes, and keeps unknown fields', () => {
+  // The framing has the schema id 1 and the message indexes [1], which select the type Other.
   expect(read('schema:order-proto', '000000000102020a0168')).toMatchObject({
     text: '{"only":"h"}',
     note: 'schema id 1',
@@ -159,7 +159,7 @@ test('Protobuf: reports the location of errors, and decodes by field number with
 const textOf = (kind: 'avro' | 'protobuf', text: string, hex: string): string =>
   findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(bytes(hex)).text;
 
-test('Protobuf: message indexes ignore files pasted before or after the main file', () => {
+test('Protobuf: message indexes refer to the main file, even if its imports are pasted before or after it', () => {
   const dep = 'syntax = "proto3";\npackage dep;\nmessage Dep { string s = 1; int32 x = 2; }\n';
   const main =
     'syntax = "proto3";\npackage app;\nmessage Main { string id = 1; int32 n = 2; dep.Dep d = 3; }\nmessage Two { int32 t = 1; }\n';
@@ -169,13 +169,12 @@ test('Protobuf: message indexes ignore files pasted before or after the main fil
   }
 });
 
-test('Protobuf: decodes wrappers of default values, Struct, and nanosecond timestamps', () => {
+test('Protobuf: decodes empty wrapper types, Struct, and nanosecond timestamps', () => {
   const importing = 'syntax = "proto3"; import "google/protobuf/wrappers.proto"; package a;';
   const m = (fields: string): string => `${importing} message M { ${fields} }`;
   expect(textOf('protobuf', m('google.protobuf.BoolValue paid = 1;'), '0a00')).toBe('{"paid":false}');
   expect(textOf('protobuf', m('google.protobuf.Int64Value n = 1;'), '0a00')).toBe('{"n":0}');
   expect(textOf('protobuf', m('google.protobuf.StringValue s = 1;'), '0a00')).toBe('{"s":""}');
-  // {"s": {"a": null, "b": [1.5, {}], "c": "x"}}
   const struct = '0a2f0a070a0161120208000a1a0a0162121532130a0911000000000000f83f0a022a000a0220000a080a016312031a0178';
   expect(textOf('protobuf', m('google.protobuf.Struct s = 1;'), struct)).toBe(
     '{"s":{"a":null,"b":[1.5,{},false],"c":"x"}}',
@@ -185,7 +184,7 @@ test('Protobuf: decodes wrappers of default values, Struct, and nanosecond times
   );
 });
 
-test('Protobuf: skips options in every syntax', () => {
+test('Protobuf: parses a schema with custom options on files, fields, extensions and enum values', () => {
   const text = `syntax = "proto2";
     option (my.file) = { a: "x;}" b { c: 1 } };
     message M {

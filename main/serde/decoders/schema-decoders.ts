@@ -29,9 +29,14 @@ export type SavedSchema = {
   readonly name: string;
   readonly kind: 'avro' | 'protobuf' | 'json';
   readonly text: string;
-  /** The message type of a .proto file. Null selects the type given by Confluent's framing, or else the first one. */
+  /**
+   * The Protobuf message type to decode. Null selects the type given by the framing, or else the schema's first type.
+   */
   readonly message: string | null;
-  /** Set for schemas from a registry: the first of several .proto files is the main one, and framing is required. */
+  /**
+   * True for a schema from a registry. If `text` holds several .proto files, the first is then the main one. A framed
+   * Avro value that fails to decode is also not retried as unframed.
+   */
   readonly isMainFirst?: boolean;
 };
 
@@ -76,8 +81,8 @@ export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decode
 }
 
 /**
- * A decoder as the page sends it to the engine. It includes the schema, because the engine does not store saved
- * schemas.
+ * The form in which the page sends a decoder to the engine. It includes the saved schema, if any, because the engine
+ * does not store saved schemas.
  */
 export type DecoderChoice = { readonly id: string; readonly schema: SavedSchema | null };
 
@@ -89,10 +94,7 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
-/**
- * Whether the decoder displays bytes directly as text, JSON, hex or Base64. Such a decoder also works on a truncated
- * value.
- */
+/** Whether the decoder is auto, text, JSON, hex or Base64. These decoders also work on a truncated value. */
 export function isPlainDecoder({ id }: Pick<Decoder, 'id'>): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }
@@ -155,8 +157,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
   return (bytes) => {
     const isGlue = hasGlueFraming(bytes);
     if (!isGlue && (bytes[0] !== 0 || bytes.length < confluentFramingBytes)) return reading(bytes, 0, null);
-    // An unframed value can happen to start with bytes that look like Confluent's framing. Try the framed form first,
-    // since it is more common.
+    // The bytes look framed, but an unframed value can start the same way by chance. Try the framed form first, since
+    // it is more common.
     try {
       if (isGlue) {
         const { payload, note } = parseGlueFraming(bytes);
@@ -166,8 +168,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(confluentFramingBytes)), 0, note);
       return reading(bytes, confluentFramingBytes, note);
     } catch (framed) {
-      // Do not retry without framing for a registry schema: the framing selected it, so the prefix cannot be part of
-      // the value.
+      // Do not retry a registry schema without framing. The schema was found through the id in the framing, so the
+      // framing is real.
       if (!(framed instanceof SchemaProblem) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
@@ -192,12 +194,13 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     return { value: reader.read(payload, start.at, types.find(name)), format: 'Protobuf', note };
   };
   return (bytes) => {
-    // No Protobuf message starts with the byte 3, which would be a field with the number 0.
+    // Glue's framing is unambiguous: it starts with the byte 3, which in Protobuf would be the tag of the invalid field
+    // number 0.
     if (hasGlueFraming(bytes)) return readGlue(bytes);
     const { from, messageIndexes } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
     const named = messageIndexes === null ? null : types.nameAt(messageIndexes);
-    // Unknown message indexes are an error only for a registry schema. A pasted schema may order its messages
-    // differently from the writer's.
+    // Message indexes that match no message type are an error only for a registry schema. A pasted schema may order its
+    // messages differently from the producer's schema.
     if (messageIndexes !== null && named === null && schema.isMainFirst === true) {
       throw new SchemaProblem(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
     }
@@ -211,16 +214,17 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
 }
 
 /**
- * The lowest possible Protobuf field tag, that of field 1. If the same byte were the zigzag-encoded count of message
- * indexes, it would mean a message type nested four levels deep.
+ * The lowest valid Protobuf field tag, that of field 1. A smaller byte after the schema id must be the count of the
+ * message indexes. A byte of 8 or more is either a field tag or a count of at least four.
  */
 const lowestTag = 8;
 
 /**
  * Parses Confluent's framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing.
  *
- * The kafkajs registry client omits the message indexes and always writes the schema's first message type. Bytes that
- * could be either a field or indexes count as indexes only if `nameAt` finds a message type for them.
+ * The kafkajs registry client omits the message indexes and always writes the schema's first message type. The bytes
+ * after the schema id can therefore be either indexes or the first field. If both are possible, they count as indexes
+ * only if `nameAt` finds a message type for them.
  */
 export function parseProtobufFraming(
   bytes: Uint8Array,

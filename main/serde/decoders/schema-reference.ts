@@ -1,4 +1,5 @@
-// Finds the registry schema that a key or value refers to, in its Confluent framing or in its schema header. Pure.
+// Finds the registry schema that a key or value refers to, either in Confluent's framing or in a record header (the
+// schema header). Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
 import { confluentFramingBytes, schemaIdOf } from './decoders.ts';
@@ -13,7 +14,10 @@ const guidBytes = 16;
 /** The headers that identify the schema when a client writes the payload without framing. */
 export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
-/** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
+/**
+ * Returns the value of the record header that identifies the schema of the key or value, or null if there is none. If
+ * the header is repeated, the last one is used, as in Confluent's deserializers.
+ */
 export function findSchemaHeader<Value>(
   part: RecordPart,
   headers: readonly { readonly key: string; readonly value: Value | null }[],
@@ -22,7 +26,10 @@ export function findSchemaHeader<Value>(
   return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
 }
 
-/** Returns the schema that the header or else the framing refers to, or null if neither does. */
+/**
+ * Returns the schema id or GUID from the schema header, or else the id from Confluent's framing. Returns null if
+ * neither has one.
+ */
 export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
   const named = header && (guidOf(header) ?? schemaIdOf(header));
   // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
@@ -44,7 +51,8 @@ export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null):
   const indexesAt =
     header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);
   if (header === null || !indexesAt) return bytes;
-  // Leave the schema id in the prefix at zero, because the header has already selected the schema.
+  // Build the framing with a schema id of zero. The id is not needed, because the schema has already been looked up
+  // through the header.
   const framed = new Uint8Array(confluentFramingBytes + header.length - indexesAt + bytes.length);
   framed.set(header.subarray(indexesAt), confluentFramingBytes);
   framed.set(bytes, framed.length - bytes.length);

@@ -1,4 +1,4 @@
-// Generates a value for an Avro schema, in the JSON form that the readers produce. Pure.
+// Generates a value for an Avro schema, in the JSON form that the Avro decoder produces. Pure.
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
@@ -78,8 +78,8 @@ export function generateAvroValue(
 }
 
 /**
- * Returns the union branches that nest least: those that need no record, or else the records that need no further
- * record, or else all branches.
+ * Returns the union branches that add the least nesting. The first choice is branches that need no record, and the
+ * second is records that need no nested record. If there are neither, all branches are returned.
  */
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));

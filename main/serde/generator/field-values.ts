@@ -1,5 +1,5 @@
-// Generates plausible values from field names: an address for `email`, a price for `amount`. The same random sequence
-// produces the same values, so that a run is reproducible. Pure.
+// Generates plausible values from field names, such as an email address for `email` or a price for `amount`. The same
+// random sequence produces the same values, so that a run is reproducible. Pure.
 
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import {
@@ -58,7 +58,7 @@ export class FieldValueGenerator {
     return this.pick(sampleWords);
   }
 
-  /** Returns the number as text, to preserve its digits. */
+  /** Generates a number that suits the field name and the limits. It is returned as text to preserve its digits. */
   number(name: string, { isWhole, min, max }: NumberLimits): string {
     const words = normalizeFieldName(name);
     const timestampMs = isWhole && timestampNames.test(words) ? this.timestampMs(name) : null;

@@ -1,5 +1,5 @@
-// Paces message generation: decides the size of each batch and the minimum duration of its request. The engine delays
-// its response, so that the throttled timers of a hidden tab do not slow the run. All I/O is injected.
+// Paces message generation by choosing the size of each batch and the minimum duration of its request. The engine does
+// the waiting by delaying its response, because a browser throttles the timers of a hidden tab. All I/O is injected.
 
 export type GenerationBatch = {
   /** The sequence number of the first message in the batch. */
@@ -10,11 +10,11 @@ export type GenerationBatch = {
 
 export type GenerationRunOptions = {
   readonly perSecond: number;
-  /** Null to run until stopped. */
+  /** The duration of the run, or null for no time limit. */
   readonly forMs: number | null;
   /** The maximum number of messages, regardless of duration, or null for no limit. */
   readonly total: number | null;
-  /** The number of messages already requested before this run. */
+  /** The sequence number of the first message, which is greater than 0 if an earlier run is being continued. */
   readonly from: number;
 };
 
@@ -30,11 +30,14 @@ type GenerationHooks = {
 
 const batchIntervalMs = 500;
 /**
- * A run that has fallen behind its rate catches up on at most this many milliseconds of messages, so that a slow
- * cluster is not flooded afterwards.
+ * A run that has fallen behind schedule makes up for at most this much lost time. Otherwise it would flood a cluster
+ * that has just recovered.
  */
 const catchUpMsMax = 1000;
-/** How long a run continues while its batches are rejected, since brokers may be restarting. */
+/**
+ * A run ends once all of its batches have been rejected for this long. Shorter outages are tolerated, since brokers may
+ * be restarting.
+ */
 const refusedForMsMax = 60_000;
 export const batchSizeMax = 20_000;
 
@@ -50,7 +53,7 @@ export async function runGeneration(
   const end = Math.min(byTime, total ?? Infinity);
   while (hooks.isRunning() && requested < end) {
     const nowMs = hooks.nowMs();
-    // End on time: a slow cluster receives fewer messages instead of a longer run.
+    // Stop when the time is up, even if a slow cluster has not received all messages yet.
     if (forMs !== null && nowMs - startedMs > forMs + batchIntervalMs) return;
     const count = Math.min(
       batchSizeMax,

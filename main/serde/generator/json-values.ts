@@ -14,7 +14,6 @@ const nullShare = 0.1;
 const redrawsMax = 20;
 const partsMax = 1000;
 
-/** Generates one value for a JSON Schema. */
 export class JsonValueGenerator {
   readonly #root: Json;
   readonly #values: FieldValueGenerator;
@@ -89,7 +88,10 @@ export class JsonValueGenerator {
     return this.#values.pick(leaves.length > 0 ? leaves : filled);
   }
 
-  /** Whether none of the schema's required properties contains a `$ref`, which could make the value recursive. */
+  /**
+   * Whether an alternative is safe from recursion, which is assumed if none of its required properties contains a
+   * `$ref`.
+   */
   #isLeaf(choice: Json): boolean {
     const reference = isObject(choice) ? choice.get('$ref') : undefined;
     const schema = typeof reference === 'string' ? resolveReference(this.#root, reference) : choice;
@@ -152,8 +154,8 @@ export class JsonValueGenerator {
     const generated: Json[] = [];
     for (let redraws = 0; generated.length < wanted && redraws < redrawsMax;) {
       const each = first[generated.length] ?? (generated.length < first.length + contained ? containing : rest);
-      // Some field names, such as "email", always give the same value within a message. After repeated duplicates,
-      // generate the item under a generic name instead.
+      // Some field names, such as "email", always give the same value within a message, which violates `uniqueItems`.
+      // After two duplicates, generate the item under a generic name instead.
       const item = this.#value(each, redraws < 2 ? singularizeName(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
       if (redraws === 0) generated.push(item);
@@ -201,7 +203,7 @@ function limitOf(schema: JsonObject, keyword: string): number | null {
 function numberFor(schema: JsonObject, values: FieldValueGenerator, name: string, isWhole: boolean): Json {
   const step = limitOf(schema, 'multipleOf');
   const edge = isWhole ? 1 : 0.01;
-  // Draft 4 uses a boolean `exclusiveMinimum` together with `minimum`.
+  // In JSON Schema draft 4, `exclusiveMinimum` and `exclusiveMaximum` are booleans that modify `minimum` and `maximum`.
   const isOpen = (keyword: string): boolean => schema.get(keyword) === true;
   const above = limitOf(schema, 'exclusiveMinimum') ?? (isOpen('exclusiveMinimum') ? limitOf(schema, 'minimum') : null);
   const below = limitOf(schema, 'exclusiveMaximum') ?? (isOpen('exclusiveMaximum') ? limitOf(schema, 'maximum') : null);

@@ -1,4 +1,4 @@
-// Distributions of generated keys. Pure.
+// The key distributions of generated messages: `even`, or skewed toward `some` hot keys or `one` hot key. Pure.
 
 export const keySkews = ['even', 'some', 'one'] as const;
 export type KeySkew = (typeof keySkews)[number];

@@ -33,7 +33,10 @@ export type MessagePlan = {
 
 export type GeneratedMessage = { readonly key: Uint8Array | null; readonly value: Uint8Array };
 
-/** How many values to sample when looking for the key field, since optional fields appear only in some. */
+/**
+ * How many values to generate when checking that the key field exists. One is not enough, because the field may be
+ * optional.
+ */
 const samples = 20;
 
 type MakePart = (
@@ -43,7 +46,8 @@ type MakePart = (
 
 /**
  * Returns a function that generates the message with a given index. `randomOf` must return the same random sequence for
- * the same arguments. Throws InvalidSchema, and the returned function throws InvalidSchema or ValueProblem.
+ * the same arguments. Both this function and the returned one can throw InvalidSchema, and the returned one also
+ * ValueProblem.
  */
 export function createMessageGenerator(
   plan: MessagePlan,
@@ -69,7 +73,8 @@ export function createMessageGenerator(
     if (key.kind !== 'field') {
       return { key: generatedKey && generatedKey.bytes(generatedKey.value), value: generated.bytes(generated.value) };
     }
-    // Derive the key field from the key number, so that it is identical in all messages with that key.
+    // Take the key field from a second value that is seeded by the key's number. This makes keys repeat according to
+    // `keyCount` and `skew`.
     const keyFieldValue = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value =
       keyFieldValue === undefined || !isObject(generated.value)
@@ -93,7 +98,10 @@ function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
   }
 }
 
-/** Throws if no sampled value has the field. Otherwise a typo in its name would send every message without a key. */
+/**
+ * Throws if none of the sample values has the key field. Without this check, a typo in the field name would send every
+ * message without a key.
+ */
 function requireField(field: string, values: readonly Json[]): void {
   if (values.some((value) => memberOf(value, field) !== undefined)) return;
   const names = new Set(values.flatMap((value) => (isObject(value) ? [...value.keys()] : [])));

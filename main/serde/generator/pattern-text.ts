@@ -5,7 +5,10 @@ import type { RandomSource } from './field-values.ts';
 
 /** The maximum number of repetitions for `*` and `+`. */
 const repeatsMax = 5;
-/** Limits the repetitions in one text, because nested counts like `(a{1000}){1000}` multiply. */
+/**
+ * Limits the total number of repetitions in one generated string, because nested counts like `(a{1000}){1000}`
+ * multiply.
+ */
 const totalRepeatsMax = 100_000;
 
 /**

@@ -1,4 +1,4 @@
-// Fictional names, places and words for generated messages. Pure.
+// Sample names, places and words for generated messages. Pure.
 
 export const firstNames = [
   ...[

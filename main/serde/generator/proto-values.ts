@@ -1,4 +1,4 @@
-// Generates a Protobuf message, in the JSON form that the readers produce. Pure.
+// Generates a Protobuf message, in the JSON form that the Protobuf decoder produces. Pure.
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { hexText } from '../schemas/byte-reader.ts';

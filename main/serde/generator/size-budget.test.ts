@@ -46,7 +46,7 @@ test.each([
   for (const value of generated(kind, schema)) expect(value.length).toBeLessThan(12_000);
 });
 
-test('fills every field of a wide schema', () => {
+test('generates all 1,000 fields of a wide schema', () => {
   const properties = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`f${index}`, { type: 'integer' }]));
   const [value = ''] = generated('JSON', { properties: { payload: { properties } } }, 1);
   expect(value.match(/"f\d+"/g)).toHaveLength(1000);
@@ -78,7 +78,7 @@ test.each([
   { type: 'integer', examples: ['seven'] },
   { properties: { a: {}, b: {} }, oneOf: [{ required: ['a'] }, { required: ['b'] }] },
   { allOf: [{ properties: { a: { type: 'integer' } } }, { properties: { a: { description: 'a count' } } }] },
-])('generates valid values for JSON Schema keywords that restrict collections (%#)', (schema) => {
+])('generates valid values for a JSON Schema with hard-to-satisfy keywords (%#)', (schema) => {
   expect(generated('JSON', schema)).toHaveLength(20);
 });
 

@@ -1,15 +1,15 @@
-// Limits the size of a generated value. A recursive schema of ten lines can describe billions of values within a few
-// levels, so a value that exceeds its budget is generated again with fewer optional levels. Pure.
+// Limits the size of a generated value. A short recursive schema can expand to billions of nested values. A value that
+// exceeds its budget is therefore generated again with less optional nesting. Pure.
 
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 
 type Limits = {
-  /** Beyond this depth, only what the schema requires is generated. */
+  /** Beyond this depth, optional nesting is left out. */
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The limit on repeated values, such as further array items. The first value of each schema node does not count, so
-   * that a wide schema still gets all its fields.
+   * The maximum number of values beyond the first for each part of the schema, such as further array items. The first
+   * values do not count, so that a wide schema still gets all its fields.
    */
   readonly repeatsMax: number;
 };
@@ -42,14 +42,14 @@ export class SizeBudget {
   }
 
   /**
-   * Whether to choose schema alternatives that do not nest further. This is true only at deep levels, and only when an
-   * earlier attempt produced a value that was too large.
+   * Whether to prefer union branches that do not nest further. This is true beyond `optionalDepth`, but only on a retry
+   * after a value was too large.
    */
   prefersLeaves(depth: number): boolean {
     return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);
   }
 
-  /** Charges one generated value for the schema node `part` to the budget. Throws OverBudget if a limit is exceeded. */
+  /** Counts one generated value for the schema node `part`. Throws OverBudget if a limit is exceeded. */
   spend(part: unknown, depth: number): void {
     const { valuesMax, repeatsMax } = this.#limits;
     if (depth > depthMax) throw new OverBudget(`more than ${depthMax} levels of nesting`);
@@ -59,7 +59,10 @@ export class SizeBudget {
     }
   }
 
-  /** Charges text or bytes whose length the schema dictates to the size budget, before they are allocated. */
+  /**
+   * Counts the size of a string or bytes value whose length the schema dictates. Call it before allocating the value
+   * where possible. Throws OverBudget if the total is too large.
+   */
   spendBytes(count: number): void {
     this.#bytes += count;
     if (this.#bytes > bytesMax) throw new OverBudget(`more than ${bytesMax / 1024 / 1024} MB`);
@@ -67,8 +70,8 @@ export class SizeBudget {
 }
 
 /**
- * Calls `make` with a size budget, and retries with fewer optional levels if the value is too large. `isMinimal` leaves
- * out everything optional. Throws InvalidSchema if even the required parts are too large.
+ * Calls `make` with a size budget, and retries with less optional nesting if the value is too large. With `isMinimal`,
+ * only the strictest budget is tried. Throws InvalidSchema if even the required parts are too large.
  */
 export function generateWithinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
   let excess = '';

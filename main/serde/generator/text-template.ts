@@ -1,5 +1,5 @@
-// Generates messages without a schema from a text template. Each placeholder in double braces is filled like a field of
-// that name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
+// Generates messages from a text template instead of a schema. A placeholder such as {{email}} gets a value that suits
+// its name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
 // message key. Pure.
 
 import { FieldValueGenerator, type RandomSource } from './field-values.ts';

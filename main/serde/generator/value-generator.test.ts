@@ -52,7 +52,7 @@ test('generates values that suit the field names and are consistent with each ot
   expect(new Date(Number(value['updated_at'])).getUTCFullYear()).toBe(2026);
 });
 
-test('generates every record of a union, even when their fields are identical', () => {
+test('generates every branch of a union of records, even when their fields are identical', () => {
   const text = JSON.stringify(['Placed', 'Cancelled'].map((name) => ({ type: 'record', name, fields: fields('id') })));
   const firstBytes = Array.from({ length: 20 }, (_, seed) => {
     const value = createValueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));

@@ -22,16 +22,15 @@ export type GenerateValue = (random: RandomSource) => Json;
  */
 const attemptsMax = 30;
 /**
- * From attempt `withoutExamplesFrom` on, generation ignores a schema's examples, because some schemas have invalid
- * ones. From attempt `minimalFrom` on, it also omits everything optional, because some schemas allow only one of their
- * optional properties.
+ * Fallbacks for later attempts. From attempt 20 on, the schema's `examples` are ignored, because they may be invalid.
+ * From attempt 25 on, optional properties are omitted too, because the schema may not allow them together.
  */
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**
  * Returns a function that generates valid values for a schema. `message` is the Protobuf message type, or null for the
- * first one. `name` serves as the field name of a top-level primitive. Throws InvalidSchema, as does the returned
- * function if it finds no valid value.
+ * first one. If the schema is a single primitive, `name` serves as its field name. Throws InvalidSchema if the schema
+ * is invalid. The returned function throws it if it finds no valid value.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
   const { kind, text } = schema;

@@ -7,7 +7,7 @@ export type AvroBlock = { readonly count: number; readonly bytes: Uint8Array };
 
 const sync = Buffer.from('0123456789abcdef');
 
-/** Encodes a sequence of longs, and of strings or bytes with their lengths. */
+/** Encodes the arguments as Avro values: a number as a long, and a string or bytes with a length prefix. */
 export function avroValues(...values: readonly (number | string | Uint8Array)[]): Uint8Array {
   const writer = new ByteWriter();
   for (const value of values) {
@@ -26,7 +26,7 @@ export function avroFile(schema: unknown, codec: string, blocks: readonly AvroBl
   return Buffer.concat([Buffer.from('Obj\x01'), header, sync, ...body]);
 }
 
-/** Stores each byte as a Snappy literal of its own, and appends the checksum. */
+/** Encodes a Snappy block without compression, using one literal per byte, and appends Avro's checksum. */
 function snappyLiterals(bytes: Uint8Array): Uint8Array {
   const writer = new ByteWriter();
   writer.varint(bytes.length);

@@ -21,7 +21,7 @@ const syncBytes = 16;
 const longBytesMax = 10;
 const checksumBytes = 4;
 const headerBytesMax = 4 * 1_048_576;
-/** The limit for a block, both before and after decompression. Writers use 64 KB by default. */
+/** The size limit for an Avro block, both before and after decompression. Avro writers use 64 KB blocks by default. */
 const blockBytesMax = 64 * 1_048_576;
 /**
  * The maximum number of records in an Avro block. A record can take zero bytes, so the size limit of a block does not
@@ -84,7 +84,7 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
   const take = (what: string): Uint8Array => reader.take(Number(reader.long('a length')), what);
   const metadata = new Map<string, Uint8Array>();
   for (let count = Number(reader.long('a count')); count !== 0; count = Number(reader.long('a count'))) {
-    // A negative count is followed by the size of the entries in bytes.
+    // In an Avro map, a negative entry count is followed by the size of the entries in bytes. Skip that size.
     if (count < 0) reader.long('a size');
     for (let index = Math.abs(count); index > 0; index--) {
       metadata.set(reader.text(take('a name'), 'a name'), take('a value'));
@@ -104,7 +104,10 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
   return { type: parseAvroDocument(schema), decompress, sync };
 }
 
-/** Returns the top-level fields that hold plain bytes or null, such as the key and value in a backup of a topic. */
+/**
+ * Returns the names of the top-level fields of type `bytes`, optionally nullable and without a logical type. The key
+ * and value in a topic backup are such fields.
+ */
 function bytesFieldsOf(type: AvroType): readonly string[] {
   const isBytes = (each: AvroType): boolean =>
     each.kind === 'union'
@@ -115,8 +118,8 @@ function bytesFieldsOf(type: AvroType): readonly string[] {
 }
 
 /**
- * Wraps the given bytes fields in {"base64": …} as exports do, so that a field that is mapped to the key or value keeps
- * its exact bytes.
+ * Replaces the value of each named bytes field with {"base64": …}, as in Highwater's exports. The field then keeps its
+ * exact bytes if it is imported as the key or value.
  */
 function withBase64(value: unknown, fields: readonly string[]): unknown {
   for (const name of fields) {
@@ -136,7 +139,7 @@ async function inflateBlock(block: Uint8Array): Promise<Uint8Array> {
   return bytes;
 }
 
-/** A block is followed by the big-endian CRC-32 of its uncompressed bytes. */
+/** Decompresses a Snappy block and verifies its last four bytes, the big-endian CRC-32 of the uncompressed data. */
 function unsnappyBlock(block: Uint8Array): Uint8Array {
   const compressed = block.subarray(0, -checksumBytes);
   let bytes: Uint8Array | null = null;

@@ -1,4 +1,5 @@
-// Reads a stream of byte chunks in pieces of any size, holding only the chunks that a piece needs.
+// Lets a caller read any number of bytes from a stream of chunks. It buffers only the chunks needed for the current
+// read.
 
 export class ByteQueue {
   readonly #source: AsyncIterator<Uint8Array>;

@@ -4,7 +4,10 @@
 import { detectUtf16 } from '../file-text.ts';
 import { openFileContents, type FileContainerFlags } from './file-contents.ts';
 
-/** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
+/**
+ * The supported encodings and their labels. `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as
+ * U+FFFD.
+ */
 export const fileEncodings = {
   'utf-8': 'UTF-8',
   'utf-8-damaged': 'UTF-8, damaged',
@@ -62,8 +65,8 @@ export async function* decodeFile(
       text = decoder.decode(bytes, { stream: !isLast });
     } catch (error) {
       if (!isStrict || !(error instanceof TypeError)) throw error;
-      // Non-ASCII text in a single-byte encoding is rarely valid UTF-8 by chance. Any valid multi-byte character
-      // therefore indicates damaged UTF-8.
+      // Guess the real encoding. If the file has had a valid multi-byte character, it is damaged UTF-8, because other
+      // encodings rarely form one by chance. Otherwise assume Windows-1252.
       const before = new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '');
       throw new EncodingError(hasNonAscii || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
     }

@@ -1,4 +1,4 @@
-// Imports compressed and binary files.
+// Tests importing compressed and binary files.
 
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
@@ -35,11 +35,14 @@ test('imports an Avro container file that another library wrote', async () => {
   expect(records[299]).toEqual({ key: '299', value: '{"id":299,"name":"customer 299","amount":373.75}' });
 });
 
-test.each(['null', 'deflate', 'snappy'])('imports Avro blocks with the codec %s, also inside gzip', async (codec) => {
-  const bytes = avroFile(order, codec, blocks);
-  expect(await importedTextRecords(sourceOf(bytes))).toEqual(orders);
-  expect(await importedTextRecords(sourceOf(gzipSync(bytes)))).toEqual(orders);
-});
+test.each(['null', 'deflate', 'snappy'])(
+  'imports an Avro file with the codec %s, with or without gzip around it',
+  async (codec) => {
+    const bytes = avroFile(order, codec, blocks);
+    expect(await importedTextRecords(sourceOf(bytes))).toEqual(orders);
+    expect(await importedTextRecords(sourceOf(gzipSync(bytes)))).toEqual(orders);
+  },
+);
 
 test('keeps the exact bytes of Avro fields that are mapped to the key and value', async () => {
   const bytes = avroValues(0, Uint8Array.of(0, 255));
@@ -48,12 +51,12 @@ test('keeps the exact bytes of Avro fields that are mapped to the key and value'
   expect([record?.key, [...(record?.value ?? [])]]).toEqual([null, [0, 255]]);
 });
 
-test('an Avro file of arrays has one record per array', async () => {
+test('imports each value of an Avro file with an array schema as one record', async () => {
   const arrays = avroFile({ type: 'array', items: 'int' }, 'null', [{ count: 1, bytes: avroValues(2, 7, 8, 0) }]);
   expect(await importedTextRecords(sourceOf(arrays))).toEqual([{ key: null, value: '[7,8]' }]);
 });
 
-test('imports gzip files of several chunks, and uses the inner file name', async () => {
+test('imports a large gzip file, and detects the format from the file name without .gz', async () => {
   const lines = Array.from({ length: 3000 }, (_, id) => JSON.stringify({ id, note: 'é'.repeat(400) }));
   const records = await importedTextRecords(sourceOf(gzipSync(lines.join('\n')), 'orders.jsonl.gz'));
   expect(records.map(({ value }) => value)).toEqual(lines);

@@ -11,15 +11,15 @@ export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: bo
 export type FileContents = {
   readonly packaging: FileContainerFlags;
   readonly bytes: ByteQueue;
-  /** Returns how many bytes of the file itself have been read. */
+  /** Returns how many bytes of the original, possibly compressed, file have been read. */
   readonly readBytes: () => number;
 };
 
 const gzipMagic = '\x1f\x8b';
 const sliceBytes = 1_048_576;
 /**
- * The limit on a gzip file's decompressed size: the larger of `bytes` and `factor` times the compressed size. Real data
- * rarely compresses by more than a factor of 50.
+ * A gzip or Avro file may expand to `factor` times its size, or to `bytes` if that is more. Real data rarely compresses
+ * by more than a factor of 50.
  */
 const expansionLimit = { bytes: 256 * 1_048_576, factor: 200 };
 const damagedGzip =

@@ -1,4 +1,4 @@
-// Imports realistic text files.
+// Tests importing realistic text files.
 
 import { expect, test } from 'vitest';
 import { unpackRecords } from '../records/packed-records.ts';
@@ -41,7 +41,7 @@ test.each<[string, ImportedTextRecord[]]>([
   ['own-export.jsonl', exported],
   [
     'own-export.csv',
-    // This older format does not distinguish null from an empty string.
+    // This fixture is in the older CSV export format, which does not distinguish null from an empty string.
     exported.map((record) =>
       record.key === 'd'
         ? { ...record, value: '{"id":12345678901234567890,"x":1.0}' }
@@ -149,7 +149,7 @@ test('an unclosed quote invalidates only its own line, which is reported', async
   ]);
 });
 
-test('requires the user to decide whether the first line of a single column is a header, and loses no line', async () => {
+test('asks whether the first line of a single-column file is a header, and applies either answer', async () => {
   const source = fixtureSource('one-column.csv');
   expect((await scanToEnd(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
   expect((await importedTextRecords(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
@@ -160,7 +160,7 @@ test('requires the user to decide whether the first line of a single column is a
   ]);
 });
 
-test('requires the user to choose the order of ambiguous dates, and reports invalid times', async () => {
+test('asks whether ambiguous dates are day-first or month-first, and reports invalid times', async () => {
   const source = fixtureSource('times.csv');
   expect((await scanToEnd(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
   const second = new Date(2026, 0, 2).toISOString();
@@ -261,7 +261,7 @@ test('imports the output of kcat -J and of a console consumer that prints all fi
   expect(await importedTextRecords(pastedSource(console))).toEqual([{ key: null, value: 'hello\tworld', at }]);
 });
 
-test('imports rpk fields that are absent from the first records', async () => {
+test('imports keys and headers from rpk output even if the first records have none', async () => {
   const line = (parts: object, offset: number): string =>
     `${JSON.stringify({ topic: 't', ...parts, timestamp: 1767225600000, partition: 0, offset })}\n`;
   const plain = Array.from({ length: 2000 }, (_, offset) => line({ value: 'v' }, offset)).join('');
@@ -280,7 +280,7 @@ test('parses a single-column table with embedded quotes in linear time', () => {
   expect(new TableLineReader(',', '\n').take(text, true)).toHaveLength(200_000);
 });
 
-test('uses the whole object as the value when it has non-record fields', async () => {
+test('uses a whole JSON object as the value if it does not look like a Kafka record', async () => {
   const reading = '{"sensor":7,"value":3,"unit":"C"}';
   expect(await importedTextRecords(pastedSource(`${reading}\n${reading}\n`))).toEqual(
     Array(2).fill({ key: null, value: reading }),
@@ -289,7 +289,7 @@ test('uses the whole object as the value when it has non-record fields', async (
   expect(await importedTextRecords(pastedSource(`${position}\n`))).toEqual([{ key: null, value: position }]);
 });
 
-test('detects the encoding from a character late in the file, but tolerates a few corrupted bytes', async () => {
+test('detects Windows-1252 from a late character, and skips only the invalid row of a damaged UTF-8 file', async () => {
   const lines = Buffer.from('key,value\n' + `a,${'plain '.repeat(20)}\n`.repeat(10_000));
   const ansi = { fileName: 'a.csv', blob: new Blob([lines, Buffer.from('b,Z\u00fcrich\n', 'latin1')]) };
   const { view, records } = await scanToEnd(ansi);
@@ -307,7 +307,7 @@ test('imports a first record of several megabytes', async () => {
   }
 });
 
-test('assigns keyless records round-robin across batches, and resumes from a given index', async () => {
+test('assigns keyless records to partitions round-robin across batches, and resumes from a given row', async () => {
   const text = 'a\n\nb\nc\nd\ne\n';
   const { view } = await scanToEnd(pastedSource(text), { kind: 'lines' });
   const portions: unknown[] = [];
@@ -351,17 +351,17 @@ test.each([
     '{"key":"a","value":1,"note":1}\n{"value":2,"note":1}\n{"key":"c","value":3,"note":1}',
   ],
   ['the last cell of a table', 'value,note,key\n1,x,a\n2,x\n3,x,c\n'],
-])('a row that lacks %s does not stop the keys of other rows from being imported', async (_, text) => {
+])('imports the keys of the other rows if one row lacks %s', async (_, text) => {
   expect((await importedTextRecords(pastedSource(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
 });
 
-test('reports a record without a value instead of changing how the others are read', async () => {
+test('reports a JSON record that has no value field, and imports the others normally', async () => {
   const source = pastedSource('{"key":"a","value":1}\n{"key":"b"}\n');
   expect(await importedTextRecords(source)).toEqual([{ key: 'a', value: '1' }]);
   expect(await invalidRowMessages(source)).toEqual(['2: it has no "value"']);
 });
 
-test('requires the user to decide whether a first line with years, dates or numbered columns is a header', async () => {
+test('asks whether a first line of years, dates or column numbers is a header', async () => {
   const years = fixtureSource('year-in-head.csv');
   expect((await scanToEnd(years)).view.questions).toEqual(['head']);
   expect((await importedTextRecords(years, { head: true })).map(({ value }) => value)).toEqual([
@@ -392,7 +392,7 @@ test('reads a JSON key, a tab and a JSON value as one record', async () => {
   ]);
 });
 
-test('reports comments and Markdown fences around a JSON list, and imports the list', async () => {
+test('imports a JSON list, and reports the comments and Markdown fences around it as invalid rows', async () => {
   const source = pastedSource('```json\n// exported in 2026\n[\n  {"id": 1},\n  {"id": 2}\n]\n```');
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['1', '2']);
   expect((await invalidRowMessages(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
@@ -408,6 +408,6 @@ test.each([
   ['a tombstone', '{"key":"k","value":null}', { key: true, value: false }],
   ['a schema header', `{"key":null,"value":"x","headers":${guidHeader}}`, { key: false, value: false }],
   ['a late plain value', `${framedLine.repeat(300)}{"key":null,"value":"x"}`, { key: false, value: true }],
-])('reports which parts have no schema id in a file with %s', async (_, text, unframed) => {
+])('reports whether any key or value lacks a schema id in a file with %s', async (_, text, unframed) => {
   expect((await scanToEnd(pastedSource(text))).unframed).toEqual(unframed);
 });

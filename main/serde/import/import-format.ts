@@ -1,5 +1,6 @@
 // Detects a file's format from its beginning: JSON, a table, the output of Kafka's command-line tools, or plain lines.
-// The first line is treated as a header only if there is evidence for it. If it is ambiguous, the user is asked. Pure.
+// A table's first line is treated as a header only if there is evidence for that. In ambiguous cases, the user decides.
+// Pure.
 
 import { isExportHeader } from '../records/record-text.ts';
 import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';
@@ -25,7 +26,7 @@ export type ImportFormatKind = ImportFormat['kind'];
 export type FileLayout = {
   readonly lineEnd: LineEnd;
   readonly table: TableShape;
-  /** Whether the table is Highwater's own export, whose cells use its escape markers. */
+  /** Whether the table is a CSV file exported by Highwater, whose cells must be unescaped. */
   readonly isExport: boolean;
 };
 
@@ -67,7 +68,8 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
     (separator) => lines.length > 0 && lines.every((line) => hasJsonBehind(line, separator)),
   );
   if (keyed !== undefined) return { kind: 'keyed', separator: keyed };
-  // Invalid JSON in a JSON file must be reported, not imported as lines or cells.
+  // A file with a JSON extension is JSON even if it does not parse. Its errors must be reported instead of being
+  // imported as plain lines or table cells.
   if (/\.(?:jsonl?|ndjson)$/i.test(fileName ?? '') && /^\s*[{[]/.test(beginning))
     return { kind: 'json', byLine: false };
   const separator = separatorOf(beginning, isTable);
@@ -83,14 +85,16 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
   // commas by chance.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
   if (isTable || head === true || (head === null && !isText)) return { kind: 'table', separator, head };
-  // Prose can have the same number of commas on each line, so treat the file as plain lines. The exception is two
-  // tab-separated cells, which are a key and a value as kcat prints them.
+  // Without evidence of a table, treat the file as plain lines, because prose can have the same number of commas on
+  // each line. The exception is two tab-separated cells, which are a key and a value as kcat prints them.
   return separator === '\t' && tableOf(beginning, separator).lines[0]?.cells.length === 2
     ? { kind: 'keyed', separator }
     : { kind: 'lines' };
 }
 
-/** Builds the format for a kind that the user chose instead of the detected one. */
+/**
+ * Builds the ImportFormat when the user overrides the detected kind. Details such as the separator are still detected.
+ */
 export function buildImportFormat(kind: ImportFormatKind, beginning: string, isWhole: boolean): ImportFormat {
   const separator = separatorLine.exec(beginning)?.[1] ?? separatorOf(beginning) ?? ',';
   switch (kind) {
@@ -110,7 +114,8 @@ export function detectLayout(form: ImportFormat, beginning: string): FileLayout 
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = normalizeColumnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
-  // Ignore lines that contain quotes, because the CSV parser has already dropped the space before a quoted cell.
+  // Collect the cells that follow a separator, to check whether they all start with a space. Ignore lines with quotes,
+  // because the CSV parser has already dropped the space before a quoted cell.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
     columns,
@@ -142,7 +147,7 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   if (valid * 2 > lines.length) return { kind: 'json', byLine: true };
   const opening = lines.slice(0, 20).filter((line) => !startsWithComment(line.trimStart()));
   if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
-  // Lines of the form key, tab, value are not a JSON file, even if both the key and the value are JSON.
+  // If every line is a JSON key, a tab and a value, the file has the `keyed` format and is not JSON.
   if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
   // Treat text that starts like a JSON object as JSON without parsing it, because the first object may be invalid, for
   // example if it contains NaN.
@@ -154,7 +159,9 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   return isJson ? { kind: 'json', byLine: false } : null;
 }
 
-/** The metadata that kafka-console-consumer optionally prints before the key. */
+/**
+ * Matches a line that starts with kafka-console-consumer's optional metadata, such as `CreateTime:…` or `Partition:…`.
+ */
 const stamped = /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
 
 function hasJsonBehind(line: string, separator: string): boolean {
@@ -184,7 +191,7 @@ function keyedRow(line: number, text: string, separator: string): ImportRow {
 }
 
 type Sample = {
-  /** The number of title lines above the table. They have at most one filled cell, while table rows have several. */
+  /** The number of title lines above the table. A title line has at most one non-empty cell. */
   readonly titles: number;
   readonly lines: readonly TableLine[];
 };
@@ -211,8 +218,8 @@ const middleOf = (counts: readonly number[]): number =>
   counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;
 
 /**
- * Finds the separator that splits nearly all lines into the same number of cells. `isTable` means that the file
- * extension indicates a table.
+ * Finds the separator that splits nearly all lines into the same number of cells, or null if there is none. If the file
+ * extension indicates a table (`isTable`), half of the lines are enough.
  */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
@@ -220,7 +227,7 @@ function separatorOf(beginning: string, isTable = false): string | null {
     const counts = valid.map(({ cells }) => cells.length);
     const typicalWidth = middleOf(counts);
     const matchingLines = counts.filter((count) => count === typicalWidth).length;
-    // A header made up mostly of record field names is strong evidence of a table.
+    // A first line that consists mostly of names such as `key` and `value` is strong evidence of a table.
     const head = valid[0]?.cells ?? [];
     const isHeaded = head.filter((cell) => cell !== null && isRecordFieldName(cell)).length * 2 > head.length;
     const isSure = isHeaded || isTable;
@@ -241,8 +248,8 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line with numbers or dates may still be a header, as in a table with a column per year. This is the
- * case if the line holds consecutive integers, or if one of its cells is unlike all the cells below that cell.
+ * Whether a first line that contains numbers or dates may still be a header, as in a table with a column per year.
+ * Consecutive integers suggest a header. So does a text, year or date above a column of a different kind.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

@@ -1,5 +1,5 @@
 // The import worker's two passes over a file. The first counts records and finds invalid rows, and the second yields
-// batches to produce. Only the counts, the first rows and the first errors stay in memory.
+// batches to produce. Memory use is bounded, because only counts, the first rows and the first errors are kept.
 
 import { encodeBase64, encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoders/schema-reference.ts';
@@ -14,7 +14,7 @@ export type PreviewRecord = {
   /** Zero-based index among all rows of the file. */
   readonly index: number;
   readonly line: number;
-  /** Truncated for display, or null for a null key. */
+  /** The key, truncated for display, or null for a null key. */
   readonly key: string | null;
   readonly value: string | null;
   readonly timestamp: Timestamp | null;
@@ -26,7 +26,7 @@ export type ScanCounts = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
-  /** `key` is true if some record has a non-null key without a schema id. `value` is the same for values. */
+  /** Whether at least one non-null key (`key`) or value (`value`) has no schema id. */
   readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
   readonly readBytes: number;
@@ -34,12 +34,12 @@ export type ScanCounts = {
 };
 
 /**
- * The results of scanning an import file so far. `view` and `shown` remain the same objects until their content
- * changes.
+ * The results of scanning an import file so far. Successive results share the same `view` and `shown` objects while
+ * those are unchanged, so they can be compared by identity.
  */
 export type ScanResult = ScanCounts & {
   readonly view: InspectedFile;
-  /** The first records, followed by later rows that are invalid. */
+  /** The rows to preview: the file's first rows, followed by some of the later invalid ones. */
   readonly shown: readonly PreviewRecord[];
 };
 
@@ -71,8 +71,8 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // After the preview rows, keys are encoded only to find one without a schema id, so skip encoding them once such
-      // a key is found. The same applies to values.
+      // Beyond the preview rows, a key or value is encoded only to check it for a schema id. Once one without an id has
+      // been found, `unframed` is set for that part and its encoding is skipped.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
@@ -128,13 +128,16 @@ export function previewText(bytes: Uint8Array | null): string | null {
 /** A batch of records to produce, with each record's row index and line number in the file. */
 export type ImportBatch = {
   /**
-   * Base64 of the format in main/serde/records/packed-records.ts. One string is far cheaper for the page to receive
-   * than thousands of objects.
+   * The records in the format of main/serde/records/packed-records.ts, as Base64. One string is far cheaper for the
+   * page to receive than thousands of objects.
    */
   readonly records: string;
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
-  /** The records that refer to a registry schema, by their position in the batch. */
+  /**
+   * The decoded JSON from the file for each record that refers to a registry schema, keyed by the record's position in
+   * the batch.
+   */
   readonly framed: ReadonlyMap<number, DecodedJson>;
 };
 
@@ -144,7 +147,10 @@ export type ImportBatchOptions = {
   /** Index of the first row to send. Earlier rows were already written. */
   readonly begin: number;
   readonly limits: BatchLimits;
-  /** Keyless records are assigned round-robin. Otherwise a whole batch would go to one partition. */
+  /**
+   * The number of partitions over which keyless records are spread round-robin. Otherwise a whole batch would go to one
+   * partition.
+   */
   readonly partitionCount: number;
 };
 

@@ -37,9 +37,9 @@ export type ImportRecord = {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
-  /** Null to partition by key. */
+  /** The partition given in the file, or null to choose one automatically. */
   readonly partition: number | null;
-  /** Null to use the current time. */
+  /** The timestamp given in the file, or null to use the current time. */
   readonly timestamp: Timestamp | null;
   /** Why the record is invalid and will be skipped, or null. */
   readonly problem: string | null;
@@ -47,7 +47,7 @@ export type ImportRecord = {
 
 const columnsMax = 200;
 
-/** Lists the columns that the user can map. */
+/** Lists the columns that the user can choose for the key, value and other parts of a record. */
 export function mappableColumns(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
@@ -55,9 +55,10 @@ export function mappableColumns(rows: readonly ImportRow[], form: ImportFormat, 
 }
 
 /**
- * Guesses from the column names which columns hold the key, value, headers and timestamp. A column need not appear in
- * every row, since keys and headers are optional. A column named `value` is used as the value only if the rows look
- * like Kafka records. If it appears next to unrelated fields, as in a sensor reading, the whole row becomes the value.
+ * Guesses from the column names which columns hold the key, value, headers and timestamp.
+ *
+ * A column named `value` is used as the value only if the rows look like Kafka records. In a row such as
+ * `{"sensor":7,"value":3}`, the whole row becomes the value.
  */
 export function guessColumnMapping(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): ColumnMapping {
   const validRows = rows.filter(({ problem }) => problem === null);
@@ -74,7 +75,7 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
   const value = named(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
   const isKeyCommon = key !== null && (counts.get(key) ?? 0) * 2 >= validRows.length;
   if (value !== null && (isKeyCommon || commonColumns.every(isRecordFieldName))) {
-    // In JSON, later records may have a key and headers even if the sampled ones do not.
+    // For JSON, map `key` and `headers` even if no sampled row has them, because later rows may.
     const optional = (name: string): string | null => named(all, name) ?? (form.kind === 'json' ? name : null);
     const timestamp = named(all, 'timestamp', 'ts', 'time');
     // Never guess the partition: the source partition is not necessarily the intended destination.
@@ -93,8 +94,8 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
 }
 
 /**
- * Whether the row comes from a tool that prints records with their partition and offset. Such tools omit absent fields:
- * rpk may omit the key, value or headers, and kcat may omit the headers.
+ * Whether the row looks like a record printed by rpk or kcat: it has a partition, an offset and only record fields.
+ * These tools omit null fields, so a missing key or value in such a row means null.
  */
 function isRecordWithPosition({ cells }: ImportRow): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);
@@ -162,7 +163,10 @@ export function rowToRecord(
 
 const nothing = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
 
-/** Infers whether the day or the month comes first from the first unambiguous date. */
+/**
+ * Infers from the first unambiguous date whether the day or the month comes first. Returns null if there is no such
+ * date.
+ */
 export function guessDateOrder(rows: readonly ImportRow[], column: string | null): DateOrder | null {
   if (column === null) return null;
   for (const { cells } of rows) {
@@ -177,7 +181,10 @@ function onOneLine(json: string): string {
   return /[\r\n]/.test(json) ? json.replaceAll(/("(?:[^"\\]|\\.)*")|\s+/g, '$1') : json;
 }
 
-/** Numeric cells become JSON numbers with their digits unchanged. Other non-null cells become strings. */
+/**
+ * Formats a table row as a JSON object. Numeric cells become numbers with their digits unchanged, and other non-null
+ * cells become strings.
+ */
 function rowAsJson({ cells }: ImportRow): string {
   const isNumber = (cell: string): boolean => /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
   const members = Array.from(cells, ([name, cell]) => {
@@ -194,14 +201,14 @@ function partitionOf(text: string | null): number | null {
 }
 
 /**
- * Whether numeric times are raw Kafka timestamps, whatever their magnitude. This holds for the output of Kafka tools.
+ * Whether the row comes from a Kafka tool. Its numeric timestamps are then used unchanged, without guessing their unit.
  */
 function hasKafkaTimestamps({ cells }: ImportRow, form: ImportFormat): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
 }
 
 function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
-  // Exports prefix long numbers with an apostrophe, so that spreadsheets do not round them.
+  // Strip the apostrophe that Highwater's CSV export puts before long numbers to keep spreadsheets from rounding them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
   const parsedTime = isKafkasOwn && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
@@ -229,7 +236,10 @@ function headersOf(text: string | null): readonly RecordHeader[] {
   });
 }
 
-/** The JSON text that an export gives as `decoded` next to the bytes of each part, or null. */
+/**
+ * The decoded JSON text of a key and a value, as Highwater's export stores it in the `decoded` member next to the raw
+ * bytes. Null for a part that has none.
+ */
 export type DecodedJson = Readonly<Record<'key' | 'value', string | null>>;
 
 export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedJson {

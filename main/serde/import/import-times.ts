@@ -1,11 +1,11 @@
-// Parses times in imported files: epoch numbers in seconds or finer units, and dates. It is stricter than `Date.parse`,
-// which reads "order-5" as a day in May. Pure.
+// Parses times in imported files: epoch numbers in seconds or finer units, and dates. The parser is stricter than
+// `Date.parse`, which reads "order-5" as a day in May. Pure.
 
 export type DateOrder = 'day-first' | 'month-first';
 
 /**
- * Epoch milliseconds, `unclear` for a date like 02.01.2026 while the date order is unknown, or null for an invalid
- * time.
+ * A time in epoch milliseconds, or null if the text is not a time. `unclear` means that a date such as 02.01.2026 could
+ * be day-first or month-first.
  */
 export type ParsedTime = number | 'unclear' | null;
 
@@ -37,7 +37,10 @@ export function parseImportTime(text: string, order: DateOrder | null): ParsedTi
   return Number.isNaN(parsed) ? null : parsed;
 }
 
-/** Returns the date order that this date implies, or null if it is ambiguous. */
+/**
+ * Returns the order that a date such as 13.01.2026 implies. Returns null if the date is ambiguous or does not end with
+ * the year.
+ */
 export function impliedDateOrder(text: string): DateOrder | null {
   const { one, two } = yearLast.exec(text.trim())?.groups ?? {};
   if (one === undefined || two === undefined) return null;
@@ -46,7 +49,8 @@ export function impliedDateOrder(text: string): DateOrder | null {
 }
 
 /**
- * Infers seconds, milliseconds, microseconds or nanoseconds from the magnitude. Only one unit gives a plausible date.
+ * Converts an epoch time to milliseconds. Its unit, from seconds to nanoseconds, is inferred from its magnitude.
+ * Returns null if the number is too small to be a time.
  */
 function millisecondsOf(number: number): number | null {
   if (number < leastSeconds) return null;
@@ -55,7 +59,10 @@ function millisecondsOf(number: number): number | null {
   return Math.floor(number / (number < 1e17 ? 1e3 : 1e6));
 }
 
-/** A date without a zone is in the local time zone. */
+/**
+ * Converts the parts of a date to epoch milliseconds, or returns null if there is no such date. A date without a zone
+ * is in the local time zone.
+ */
 function dateOf(parts: Readonly<Record<string, string | undefined>>, month: number, day: number): number | null {
   const part = (name: string): number => Number(parts[name] ?? 0);
   const isAfternoon = parts['half']?.toLowerCase() === 'pm';

@@ -10,7 +10,7 @@ import { UnreadableFile } from './unreadable-file.ts';
 const inputPieceBytes = 16_384;
 
 /**
- * Decompresses a stream. Throws UnreadableFile with the text in `damaged` if the data is invalid. Errors from reading
+ * Decompresses a stream. If the data is invalid, throws UnreadableFile with the message `damaged`. Errors from reading
  * `input` are rethrown unchanged.
  */
 export async function* inflate(
@@ -31,7 +31,7 @@ export async function* inflate(
       await writer.write(new Uint8Array(piece));
     }
   };
-  // A failure while writing to the decompressor also fails the next read, so the error is reported there.
+  // Errors in `feed` can be ignored here, because they also make the read loop below fail.
   feed()
     .catch((error: unknown) => writer.abort(error))
     .catch(() => undefined);

@@ -1,5 +1,5 @@
-// Reads a sequence of JSON values, concatenated or in one array and spanning any number of lines, as jq, rpk and REST
-// APIs write them. Values keep their source text, so that no digits are lost. Pure.
+// Reads a sequence of JSON values, as jq, rpk and REST APIs write them. The values may be concatenated or in one array,
+// and may span lines. They keep their source text, so that no digits are lost. Pure.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
@@ -58,7 +58,7 @@ export class JsonRowReader implements RowReader {
         at = extent.end;
         continue;
       }
-      // Recover from an invalid record at the next line that opens an object with the same indentation.
+      // Skip an invalid record by resuming at the next line that opens an object with the same indentation.
       const next = this.#nextAlike(at);
       const text = this.#text.slice(at, next);
       rows.push({ line, text, cells: noCells, problem: 'a bracket or a quote that opens here never closes' });
@@ -70,8 +70,8 @@ export class JsonRowReader implements RowReader {
   }
 
   /**
-   * Returns the extent of a comment line, which is reported as one invalid row. Otherwise a number in the comment would
-   * be imported as a record.
+   * Returns the extent of a comment line. The whole line becomes one invalid row, so that a number in the comment is
+   * not imported as a record.
    */
   #restOfLine(at: number, isLast: boolean): JsonExtent {
     const length = this.#text.slice(at).search(/[\r\n]/);
