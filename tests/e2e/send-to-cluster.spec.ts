@@ -14,7 +14,7 @@ const schemaWith = (...names: string[]) => ({
   references: [],
 });
 
-test('copying to a cluster with conflicting schema ids masks fields and registers the schema, and importing asks first @extended', async ({
+test('sends a masked record to a cluster with conflicting schema ids, and asks before importing one unchanged @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

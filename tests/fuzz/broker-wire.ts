@@ -34,7 +34,7 @@ const framesPerRound = 8;
 const answerMsMax = 10_000;
 const goodTopic = 'good';
 
-/** APIs whose valid use would disrupt the well-behaved client. Such a disruption is not a robustness failure. */
+/** APIs that are not fuzzed. A valid request to one of them could legitimately disrupt the well-behaved client. */
 const disruptiveApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
@@ -43,7 +43,7 @@ const disruptiveApis: ReadonlySet<number> = new Set([
 
 const attackable = apis.filter(({ key, listeners }) => listeners.includes('broker') && !disruptiveApis.has(key));
 
-/** Generates well-formed requests with random contents for the APIs that clients may send. */
+/** Generates well-formed request frames with random contents for the broker's client listener. */
 class RequestFrames {
   readonly #random: Random;
 
@@ -106,7 +106,7 @@ class HostileSession {
     this.#brokers = new SimulatedBrokers({
       world: this.#world,
       brokerCount: 1,
-      // Use a single broker, so that any failure is caused by the fuzzed frames.
+      // Set the replication factors to 1, so that requests do not fail merely because there is only one broker.
       properties: singleBrokerSettings,
       onTelemetry: () => undefined,
       onRegistered: () => undefined,
@@ -176,8 +176,8 @@ class HostileSession {
   }
 
   /**
-   * Picks a connection that carries only well-formed requests. Long polls block some of these connections, so new ones
-   * are opened regularly.
+   * Returns a connection that is reserved for well-formed requests. It sometimes opens a new one, because long polls
+   * block the existing connections.
    */
   async #whole(): Promise<Connection> {
     const known = this.#open[this.#random.below(30)];
@@ -201,7 +201,7 @@ class HostileSession {
         },
         onDrain: () => undefined,
       });
-      // Some connections never read their responses.
+      // Simulate a client that never reads its responses, on one connection in eight.
       if (this.#random.below(8) === 0) connection.pause();
       return connection;
     });

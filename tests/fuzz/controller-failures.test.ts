@@ -1,5 +1,5 @@
-// When a request fails as a whole, the controller's error response must be valid for that version, whatever the request
-// contained.
+// Tests the responses that the controller builds when a whole request fails, for example with NOT_CONTROLLER. Each must
+// be valid in the request's version, whatever the request contained.
 
 import { expect, it } from 'vitest';
 import { controllerApis } from '../../main/broker/controller/controller-apis.ts';

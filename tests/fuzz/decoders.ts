@@ -1,6 +1,6 @@
-// Fuzzes the codecs of every API version and every stored record type. Encoded values must round-trip. Corrupted or
-// random bytes must either decode to a value that can be encoded again or throw ProtocolError, within time and memory
-// limits.
+// Fuzzes the codecs of every API version and every stored record type. Encoded values must round-trip. Decoding
+// corrupted or random bytes must finish quickly, and must either throw ProtocolError or yield a value that can be
+// encoded again.
 
 import { isDeepStrictEqual } from 'node:util';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -47,13 +47,16 @@ const families = [
 ];
 
 /**
- * The time limit for decoding one input. It is far above the normal cost, which is linear in the input size, and far
- * below the cost of trusting a bogus length field.
+ * The CPU time limit for decoding one input. Normal decoding is far faster, while a decoder that trusts a bogus length
+ * field would be far slower.
  */
 const decodeMsMax = 500;
 const mutationsPerMessage = 12;
 
-/** Returns null on ProtocolError. Any other error, or exceeding the time limit, is a finding. */
+/**
+ * Runs `decode` and returns its result, or null if it throws ProtocolError. Throws a FuzzFinding on any other error, or
+ * if it takes too long.
+ */
 export function tryDecode<T>(what: string, bytes: Buffer, decode: () => T): T | null {
   const startMs = readProcessCpuMs();
   try {
@@ -81,7 +84,7 @@ function roundTrip(message: Message<unknown>, version: number, random: Random): 
   return bytes;
 }
 
-/** Normalizes a value for comparison: buffers become hex, and unknown tags are sorted in wire order. */
+/** Normalizes a value for comparison: buffers become hex, and unknown tagged fields are sorted by tag. */
 function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
   if (Array.isArray(value)) return value.map(plain);
@@ -207,7 +210,10 @@ const recordFrames: FuzzTarget = {
   },
 };
 
-/** Checks that any split of a stream yields the same frames, and that a bogus length causes no large allocation. */
+/**
+ * Checks that a byte stream yields the same frames however it is split into chunks, and that a bogus frame length
+ * causes no large allocation.
+ */
 const framing: FuzzTarget = {
   name: 'decode:framing',
   run: (random) => {

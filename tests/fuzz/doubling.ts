@@ -1,5 +1,5 @@
-// Checks that a broker's work grows at most linearly with the size of a request. It fills one list in a client request
-// and doubles it until the CPU time is measurable. Each doubling must then cost clearly less than four times as much.
+// Detects request handlers with quadratic cost. The test repeatedly doubles the length of one list in a request, and
+// measures the broker's CPU time. Doubling the list must cost clearly less than four times as much.
 
 import { apis, ApiKey, latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import { structDefaults } from '../../main/wire/protocol/codec.ts';
@@ -23,7 +23,7 @@ const growthMax = 3.2;
 
 type List = { readonly api: Api; readonly path: readonly string[] };
 
-/** APIs that this test never sends. */
+/** APIs whose requests are left out of this test. */
 const excludedApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
@@ -48,7 +48,7 @@ const growingLists: readonly List[] = apis
   .filter(({ key, listeners }) => listeners.includes('broker') && !excludedApis.has(key))
   .flatMap((api) => listsOf(api, api.request.fields));
 
-/** Builds a request with one element in each list along `path`, and `count` distinct elements in the last list. */
+/** Builds a request whose list at `path` has `count` elements. Each enclosing list on that path gets one element. */
 function filled(fields: Fields, version: number, path: readonly string[], count: number): Record<string, unknown> {
   const values: Record<string, unknown> = { ...structDefaults(fields) };
   for (const [name, field] of Object.entries(fields)) if (!isThere(field, version)) values[name] = field.default;
@@ -124,7 +124,10 @@ class LoneBroker {
   }
 }
 
-/** Throws a FuzzFinding if the CPU time grows faster than the list's length. Returns the number of requests sent. */
+/**
+ * Doubles the list's length repeatedly, and throws a FuzzFinding if a doubling multiplies the CPU time by more than
+ * `growthMax`. Returns the number of requests sent.
+ */
 async function judge(broker: LoneBroker, list: List): Promise<number> {
   let asked = 0;
   let before = Infinity;

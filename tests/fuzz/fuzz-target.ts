@@ -1,5 +1,5 @@
-// A fuzz target checks one property on inputs generated from a seed. It fails by throwing a FuzzFinding, or by letting
-// an unexpected error from the code under test propagate.
+// A fuzz target checks one property of the code on inputs generated from a seed. It reports a violation by throwing a
+// FuzzFinding. Any other error that it throws counts as a finding too.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 
@@ -34,7 +34,9 @@ export function pickRandom<T>(random: Random, values: readonly T[]): T {
   return value;
 }
 
-/** The CPU time used by this process. Unlike wall time, it gives stable limits on a busy machine. */
+/**
+ * The CPU time that this process has used so far. Unlike wall time, it is barely affected by other load on the machine.
+ */
 export function readProcessCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -24,7 +24,7 @@ describe('fuzz targets', () => {
   // Skip the targets that compare timings, which are unreliable while other tests are running.
   for (const target of fuzzTargets.filter(({ name }) => !name.startsWith('cost:'))) {
     const seeds = seedsOf[target.name] ?? seedsDefault;
-    test(`${target.name} has no findings in ${seeds} seeds`, async () => {
+    test(`the fuzz target ${target.name} finds no bug in ${seeds} seeds`, async () => {
       let cases = 0;
       for (let seed = 1; seed <= seeds; seed++) cases += await target.run(seededRandom(seed, target.name));
       expect(cases).toBeGreaterThanOrEqual(seeds);

@@ -1,5 +1,5 @@
-// Imports corrupted files. A file is either rejected with a reason, or yields exactly the records that the scan
-// counted.
+// Fuzzes file import with corrupted files. Each file must either be rejected as unreadable, or yield exactly as many
+// records as the preceding scan counted.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -24,8 +24,8 @@ function corruptedAvro(random: Random): Buffer {
     { name: 'tags', type: { type: 'map', values: { type: 'array', items: 'string' } } },
   ];
   const record = Buffer.from(avroValues(1, 'k', 1_767_225_600_000, 1, 'colors', 2, 'red', 'blue', 0, 0));
-  // In half of the cases, corrupt a record before it is compressed, so that the compression codec's own checks do not
-  // catch the corruption.
+  // In half of the cases, corrupt a record before it is compressed. That corruption passes the codec's checks and
+  // reaches the Avro decoder.
   const isInside = random.below(2) === 0;
   const blocks = [record, isInside ? mutateBytes(record, random) : record].map((bytes) => ({ count: 1, bytes }));
   const file = avroFile(

@@ -1,6 +1,6 @@
-// Fuzzes log directory recovery by corrupting a broker's files and reopening the directory. It must either serve what
-// was written or fail with an error that names the file. It must never crash, or serve different bytes with a valid
-// checksum.
+// Fuzzes log recovery: it corrupts a file in a broker's log directory and reopens the directory. The logs must either
+// serve the batches that were written, or fail with an error that names the path. They must never serve different bytes
+// with a valid checksum.
 
 import { toLeaderEpoch, toOffset, toPartitionId, toTopicId } from '../../main/core/ids.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';
@@ -25,7 +25,7 @@ const topicIds: Readonly<Record<string, string>> = {
   compacted: 'GOTMrur6GjUcg58XWgCh-B',
   transactional: 'GOTMrur6GjUcg58XWgCh-C',
 };
-/** A batch's checksum covers everything from this position (the attributes) onward. */
+/** A batch's checksum covers everything from this byte position (the attributes field) to the end. */
 const protectedFrom = 21;
 
 const common = {
@@ -205,8 +205,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
-      // Accept unknown batches after a swap of two segment files, because each log then holds valid batches of the
-      // other log.
+      // After two files were swapped, a log may hold valid batches of another log. Accept them.
       if (at === undefined && corruption.how.startsWith('swapped')) return;
       if (at === undefined)
         throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
@@ -325,7 +324,8 @@ function openAndExamine(
     return refusal(error);
   }
   const nowMs = runtime.clock.wallMs();
-  // As in a broker, the metadata supplies each topic's id, which restores a corrupted partition.metadata.
+  // A broker recreates each log with the topic id from the cluster metadata. Do the same here, which repairs a
+  // corrupted partition.metadata file.
   for (const topic of topics) directory.createLog(topic, toPartitionId(0), toTopicId(topicIds[topic] ?? ''));
   for (const log of directory.logs.values()) {
     if (log.topic in topicIds) examine(log, written, corruption, random);
@@ -336,8 +336,8 @@ function openAndExamine(
   const again = open(runtime, segmentBytes);
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
-    // Reopening the directory may change the log end offset only if a log segment was corrupted. Corruption in the
-    // middle of a segment can go undetected as long as the index has an entry after the corrupted bytes.
+    // The log end offset must survive a second restart, unless a segment file was corrupted. Recovery can miss damage
+    // in the middle of a segment if the index has an entry after the damaged bytes.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new FuzzFinding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }

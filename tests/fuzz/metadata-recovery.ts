@@ -1,6 +1,5 @@
-// Fuzzes metadata recovery by corrupting a node's log, snapshots or election state and restarting it. The node must
-// either deliver committed records to its listeners from the start and without gaps, or fail with an error that names
-// the file.
+// Fuzzes metadata recovery: it corrupts a node's metadata log, snapshots or election state, and restarts the node. The
+// node must either replay committed records from the start without gaps, or fail with an error that names the path.
 
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
 import { RaftGroup, type RaftGroupMember } from '../../main/broker/raft/raft-group.test-kit.ts';
@@ -111,8 +110,8 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
     if (committed.get(offset) === record) continue;
     throw new FuzzFinding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
-  // Do not expect a data record at the last offset, which holds the leader-change record that the node wrote when it
-  // restarted.
+  // Every committed record must have been replayed. Skip offset `end - 1`, which holds the leader-change record that
+  // the node wrote when it restarted.
   for (const [offset, record] of committed) {
     if (offset < end - 1 && !listener.records.has(offset)) {
       throw new FuzzFinding(`${record} at offset ${offset} is missing below ${end}`);

@@ -55,7 +55,7 @@ const mutations: Readonly<Record<string, Mutation>> = {
 
 const names = Object.keys(mutations);
 
-/** Applies one to three mutations. Splices take their bytes from `donor`. */
+/** Applies one to three random mutations. One kind of mutation splices in bytes from `donor`. */
 export function mutateBytes(bytes: Buffer, random: Random, donor: Buffer = bytes): Buffer {
   let result = bytes;
   for (let count = 1 + random.below(3); count > 0; count--) {
@@ -64,7 +64,7 @@ export function mutateBytes(bytes: Buffer, random: Random, donor: Buffer = bytes
   return result;
 }
 
-/** Applies one mutation and returns its name for the report. */
+/** Applies one random mutation, and returns the result together with the mutation's name. */
 export function mutateBytesOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
   const how = pickRandom(random, names);
   return { how, bytes: mutations[how]?.(bytes, random, bytes) ?? bytes };

@@ -1,5 +1,5 @@
-// Fuzzes record batches in all formats and codecs. Corrupted bytes must yield consistent records or a RecordsError,
-// never another exception. Decompression must stop at its output limit.
+// Fuzzes record batches in all formats and codecs. Reading corrupted bytes may throw only RecordsError or
+// ProtocolError. Decompression must stop at its output limit.
 
 import { prepareCompression, compress, decompress } from '../../main/wire/records/compression/compression.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
@@ -135,7 +135,10 @@ function readEverything(bytes: Buffer): void {
   });
 }
 
-/** Checks that any batch a leader accepts can be read back with the offsets and record count that it reported. */
+/**
+ * Validates the bytes as a leader would. If they are accepted, the stored batch must have the assigned base offset and
+ * the reported record count.
+ */
 function appendAsLeader(bytes: Buffer, random: Random): void {
   checkSafe('leader', bytes, () => {
     const result = validateForLeader(Buffer.from(bytes), {
@@ -149,7 +152,8 @@ function appendAsLeader(bytes: Buffer, random: Random): void {
     let count = 0;
     for (const batch of iterateBatches(result.records)) {
       batch.ensureValid();
-      // Check only the base offset, because a client's irregular offset deltas are preserved, as in Kafka.
+      // Check only the base offset. Like Kafka, the leader keeps a client's offset deltas even if they are not
+      // consecutive.
       if (batch.baseOffset !== settings.nextOffset) throw new FuzzFinding(`base offset ${batch.baseOffset}`);
       count += [...readBatchRecords(batch)].length;
     }

@@ -35,7 +35,9 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
   records: (random) => Buffer.from(random.bytes(random.below(90))),
 };
 
-/** Names and ids that exist on the broker, so that a request gets past the first validation. */
+/**
+ * Names and ids that exist on the broker. Random requests use them often, so that they are not all rejected as unknown.
+ */
 export type KnownFieldValues = {
   readonly texts: readonly string[];
   readonly uuids: readonly string[];

@@ -1,6 +1,5 @@
 // Fuzzes the text parsers: drill files, config values, message filters, topic regular expressions, deep links and the
-// text files of a data directory, such as cluster.json. Each must reject bad input with its own error type, within a
-// time limit.
+// small files of a data directory. Each parser must finish quickly, and may throw only its own error type.
 
 import { parseDeepLink } from '../../app/electron/deep-links.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
@@ -165,8 +164,8 @@ const filters: FuzzTarget = {
       const isRefusal = (error: unknown): boolean => error instanceof FilterError;
       checkParser('filter', text, isRefusal, () => {
         const filter = compileFilter(text);
-        // Ignore errors from evaluating the filter. Its callers catch them and count the record as one that could not
-        // be evaluated.
+        // Only compilation errors are checked here. Evaluating a filter may throw anything, because its callers catch
+        // every error and count the record as not evaluated.
         try {
           filter(filterScope);
         } catch {
@@ -306,7 +305,10 @@ type SmallFile = {
   readonly isRefusal: (error: unknown) => boolean;
 };
 
-/** Accepts an error only if it names the file, which a user needs to know in order to repair or remove it. */
+/**
+ * Returns a predicate that accepts an error only if its message names the file. A user needs that name to repair or
+ * remove the file.
+ */
 const namesFile = (name: string) => (error: unknown) =>
   !isProgrammingError(error) && error instanceof Error && error.message.includes(name);
 
@@ -347,7 +349,8 @@ const smallFiles: readonly SmallFile[] = [
     }),
     read: (disk) => {
       const topology = new ClusterDirectory('/d', disk).readTopology();
-      // Read the parsed topology's brokers and ports, as `highwater up` does.
+      // Use the parsed brokers and ports as `highwater up` does, so that a malformed value that passed the parser
+      // throws here.
       return topology?.brokers.map(({ id, port }) => ({ id, port: port + 1 })).length;
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('cluster.json')(error),
@@ -383,7 +386,7 @@ const jsonWords = ['null', '{}', '[]', '"x"', '-1', '1e999', '{"__proto__":{"a":
 function corruptText(text: string | Buffer, random: Random): Buffer {
   const isJson = typeof text === 'string' && text.startsWith('{');
   if (!isJson || random.below(2) === 0) return mutateBytes(Buffer.from(text), random);
-  // Replace a whole JSON value with one of another type, which byte mutations rarely produce.
+  // Replace one whole JSON value with an arbitrary other one, such as null. Byte mutations rarely produce that.
   const fields = [...text.matchAll(/:("[^"]*"|-?\d+|null|\[[^\]]*\]|\{\})/g)];
   const field = pickRandom(random, fields);
   return Buffer.from(

@@ -1,5 +1,5 @@
-// `npm run lag-campaign` compares Highwater's lag figures with those of kafka-consumer-groups and kafka-share-groups:
-// first on Apache Kafka as an external cluster, then on a local cluster. docs/LAG.md describes it.
+// `npm run lag-campaign` compares the consumer lag that Highwater shows with the output of kafka-consumer-groups and
+// kafka-share-groups. It runs first against Apache Kafka, and then against a Highwater cluster. See docs/LAG.md.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -26,7 +26,7 @@ const toolTimeoutMs = 600_000;
 async function describeWithTool(jars: string, tool: string, args: readonly string[], columns: readonly string[]) {
   const main = `org.apache.kafka.tools.consumer.group.${tool}`;
   const java = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', `${jars}/*`, main];
-  // Read only stdout. The tool reports each empty group on stderr, which would end up in the middle of the rows.
+  // Read only stdout. The tool reports each empty group on stderr, and those lines would be interleaved with the rows.
   const { stdout: out } = await promisify(execFile)('java', [...java, '--describe', '--timeout', '120000', ...args], {
     timeout: toolTimeoutMs,
     maxBuffer: 64 * 1024 * 1024,
@@ -43,7 +43,8 @@ async function describeWithTool(jars: string, tool: string, args: readonly strin
 function rowsOf(groups: readonly GroupView[]): string[] {
   const rows = groups.flatMap(({ groupId, protocolType, partitions }) =>
     partitions.map((each) => {
-      // The tool prints a negative lag for a commit beyond the log end, where Highwater shows a warning.
+      // For a committed offset beyond the log end, Kafka's tool prints a negative lag, while Highwater shows a warning.
+      // Compute the negative value for the comparison.
       const lag = each.isBeyondEnd === true ? (each.logEndOffset ?? 0) - (each.committedOffset ?? 0) : each.lag;
       const figures = [groupReadOffset(each), ...(protocolType === 'share' ? [] : [each.logEndOffset]), lag];
       return [groupId, each.topic, each.partition, ...figures.map((figure) => figure ?? '-')].join(' ');
@@ -75,7 +76,10 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
   return expected.length;
 }
 
-/** Checks the lag values that Kafka's tools do not report against the records that `seedGroups` wrote. */
+/**
+ * Checks the figures that Kafka's tools do not report, such as time behind. The expected values come from the records
+ * that `seedGroups` wrote.
+ */
 async function checkTimes({ request }: Bridge, seeded: SeededGroupsFixture): Promise<void> {
   const timesOf = async (groupId: string) =>
     present((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
@@ -112,8 +116,7 @@ async function checkCluster(
   try {
     const bridge = await connect();
     const rows = await compareWithTools(jars, bootstrap, bridge);
-    // Expect three rows in addition to `seededGroups` and the extra groups: one for the share group, and one for each
-    // of the two partitions of the group `g-two`.
+    // The three extra rows are the share group's partition and the two partitions of the group `g-two`.
     assert.equal(rows, seededGroups.length + 3 + extra);
     await checkTimes(bridge, seeded);
     console.log(`  passed: ${rows} partitions agree with Kafka's tools, and the times agree with the seed`);
@@ -150,7 +153,7 @@ async function main(jars: string): Promise<void> {
         },
       });
       cleanups.push(() => external.stop());
-      // Subscribe to cluster updates, so that the external cluster is polled as often as when a page is open.
+      // Subscribe to cluster updates as the UI does, so that the external cluster is polled at the same rate.
       external.api().subscribe('cluster.delta', () => undefined);
       return connectInProcess(external.api());
     });

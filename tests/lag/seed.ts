@@ -1,4 +1,4 @@
-// Creates the topics and groups of the lag campaign, on Apache Kafka or on Highwater.
+// Creates the topics and groups for `npm run lag-campaign`, on Apache Kafka or on Highwater.
 
 import { CompressionTypes, type Message } from 'kafkajs';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
@@ -13,8 +13,8 @@ export const retentionMs = 10 * hourMs;
 export const shareGroupId = 'couriers';
 
 /**
- * The test groups. `committed` is the group's committed offset on partition 0, and `unread` is the offset of its oldest
- * unread record, or null if there is none.
+ * The consumer groups to create. `committed` is the group's committed offset on partition 0. `unread` is the offset of
+ * its oldest unread record, or null if it has none.
  */
 export const seededGroups = [
   { groupId: 'g-plain', topic: 'plain', committed: 40, unread: 40 },
@@ -22,7 +22,8 @@ export const seededGroups = [
   { groupId: 'g-ahead', topic: 'plain', committed: 5000, unread: null },
   { groupId: 'g-truncated', topic: 'truncated', committed: 10, unread: 60 },
   { groupId: 'g-compacted', topic: 'compacted', committed: 10, unread: 99 },
-  // Offsets 0 to 9 are committed, 11 to 20 aborted and 22 to 31 committed. Offsets 10, 21 and 32 are markers.
+  // The topic `transactional` holds three transactions: offsets 0–9 (committed), 11–20 (aborted) and 22–31 (committed).
+  // Offsets 10, 21 and 32 are their markers.
   { groupId: 'g-aborted', topic: 'transactional', committed: 10, unread: 22 },
   { groupId: 'g-marker', topic: 'transactional', committed: 32, unread: null },
   { groupId: 'g-open', topic: 'open', committed: 3, unread: 3 },
@@ -31,8 +32,8 @@ export const seededGroups = [
 export type SeededGroupsFixture = { timestampAt(offset: number): number; close(): Promise<void> };
 
 /**
- * Creates the groups in `seededGroups`, a share group, the group `g-two` with a live member, and `extraGroups` idle
- * groups.
+ * Creates the topics and the groups in `seededGroups`. It also creates a share group, the group `g-two` with a live
+ * member, and `extraGroups` more idle groups.
  */
 export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededGroupsFixture> {
   const kafka = createKafkaJsClient(bootstrap);
@@ -60,7 +61,8 @@ export async function seedGroups(bootstrap: string, extraGroups: number): Promis
   await producer.connect();
   await producer.send({ topic: 'plain', messages: messages(0, 100), compression: CompressionTypes.GZIP });
   for (const topic of ['truncated', 'compacted']) await producer.send({ topic, messages: messages(0, 100) });
-  // A later timestamp rolls the segment, which lets the cleaner remove offsets 0 to 98.
+  // A record with a later timestamp rolls the segment. All records have the same key, so the cleaner can then remove
+  // offsets 0 to 98.
   await producer.send({ topic: 'compacted', messages: messages(200, 1) });
   await producer.send({ topic: 'two', messages: [...messages(0, 10), ...messages(0, 500, 1)] });
   await admin.deleteTopicRecords({ topic: 'truncated', partitions: [{ partition: 0, offset: '60' }] });

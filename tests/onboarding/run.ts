@@ -1,7 +1,9 @@
-// `npm run onboarding` times a new user's path from `npm start` to killing a leader and understanding the result. It
-// follows the page's guidance: the first drill with its questions and verdict, then a manual broker kill. It prints
-// each step with its time, and --write-docs saves the table in docs/reports/onboarding.md. It fails if the path exceeds
-// its time limits. Requires Chromium.
+// `npm run onboarding` measures how long a new user takes from `npm start` until they have killed a leader and read the
+// result. It follows the UI's guidance: it runs the first drill, and then kills a broker manually. It fails if that
+// takes too long.
+//
+// Each step is printed with its time, and --write-docs saves the table in docs/reports/onboarding.md. Requires
+// Chromium.
 
 import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
@@ -11,7 +13,9 @@ import { writeReportResults } from '../support/reports.ts';
 
 const understoodMsMax = 120_000;
 const drillMsMax = 60_000;
-/** Estimated time that a user needs to read one sentence or answer one question, added to the app's own time. */
+/**
+ * The estimated time that a user needs to read one sentence or answer one question. It is added to the measured time.
+ */
 const readingMs = 2_500;
 
 const beganMs = performance.now();
@@ -60,7 +64,7 @@ try {
 } finally {
   await browser.close();
   const ended = new Promise((resolve) => app.on('exit', resolve));
-  // npm, the start script and the app share the process group that this script created.
+  // Signal the whole process group, which contains npm, the start script and the app.
   if (app.pid !== undefined) process.kill(-app.pid, 'SIGTERM');
   await ended;
 }

@@ -10,8 +10,8 @@ export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
 
 /**
- * The size limit of the npm package, which is about 3.6 MB. Source maps or the desktop app, if packed by mistake, would
- * exceed it.
+ * The size limit for the npm package. The package is about 3.6 MB, and would exceed the limit if source maps or the
+ * desktop app were packed by mistake.
  */
 const packedBytesMax = 4.2e6;
 /** The timeout is long because an install from a git URL also installs the build tools and builds the package. */
@@ -22,8 +22,8 @@ export type Tarball = { readonly path: string; readonly bytes: number; readonly 
 type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: boolean }>> };
 
 /**
- * The environment for a command in `directory`. It drops the variables through which `npm run` would point a child at
- * this checkout, and keeps the user's npm settings, such as the registry and the cache.
+ * Builds the environment for a command that runs in `directory`. It removes the variables by which `npm run` points
+ * child processes at this checkout. The user's npm settings, such as the registry and the cache, are kept.
  */
 export function buildCommandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
   const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
@@ -35,7 +35,7 @@ export function buildCommandEnvironment(directory: string, node: string): NodeJS
   };
 }
 
-/** Returns the command's standard output. If it fails, the error includes both of its outputs. */
+/** Runs a command and returns its stdout. If the command fails, the error includes both stdout and stderr. */
 export async function runCommand(
   cwd: string,
   command: string,
@@ -56,7 +56,10 @@ export async function runCommand(
   }
 }
 
-/** Runs `npm pack` in `source`, which builds its dist/. Throws if the package is too large or has stray files. */
+/**
+ * Runs `npm pack` in `source`, which also builds dist/. Throws if the package is too large or contains sources, tests,
+ * docs or source maps.
+ */
 export async function packTarball(source: string): Promise<Tarball> {
   const [{ filename, size, files }] = JSON.parse(await runCommand(source, 'npm', ['pack', '--json'])) as [
     { filename: string; size: number; files: { path: string }[] },
@@ -77,9 +80,9 @@ export function createProject(directory: string): string {
 }
 
 /**
- * Writes a lock file for the project with the versions of this checkout's runtime dependencies. Those versions are
- * already in npm's cache, and pinning them keeps a new release of a dependency from changing a test's result. npm drops
- * the entries that the package does not need.
+ * Writes a lock file that pins the project to this checkout's versions of the runtime dependencies. Those versions are
+ * already in npm's cache, and a new release of a dependency cannot change the test's result. npm drops any entries that
+ * the package does not need.
  */
 export function pinDependencies(project: string): void {
   const packages = Object.entries(readLockFile(checkoutRoot).packages).filter(([path, { dev }]) => path !== '' && !dev);
@@ -88,8 +91,8 @@ export function pinDependencies(project: string): void {
 }
 
 /**
- * Installs Highwater from a tarball or a git URL. Throws if the install includes a dependency that is already bundled
- * into Highwater's own code.
+ * Installs Highwater from a tarball or a git URL. Throws if npm also installed a package that Highwater already
+ * bundles.
  */
 export async function installPackage(project: string, source: string): Promise<void> {
   await runCommand(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);
@@ -104,7 +107,7 @@ function readLockFile(directory: string): LockFile {
 
 export const drillArguments = ['drill', 'run', 'leader-crash', '--json'];
 
-/** Returns the summary from the output of `drillArguments`. Throws if the drill did not pass. */
+/** Extracts the verdict's summary from the output of `highwater drill run --json`. Throws if the drill did not pass. */
 export function extractDrillSummary(output: string): string {
   const { verdict } = JSON.parse(output) as { verdict: { passed: boolean; summary: string } };
   if (!verdict.passed) throw new Error(`The drill failed: ${verdict.summary}`);

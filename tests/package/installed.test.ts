@@ -1,5 +1,6 @@
-// Packs the working tree and uses the installed package. The build runs in a copy of the sources, because other tests
-// use this checkout's dist/ at the same time. `npm run package-check` covers the slower ways to install.
+// Packs the working tree, installs the package in an empty project, and uses it there. The build runs in a copy of the
+// sources, because other tests use this checkout's dist/ at the same time. `npm run package-check` covers the slower
+// ways to install.
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -38,7 +39,7 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-test('the package includes the page, its license and notice, and the licenses of bundled code', () => {
+test('the package includes the built UI, LICENSE, NOTICE and the licenses of bundled code', () => {
   expect(tarball.files).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'dist/renderer/index.html']));
   const licenses = readFileSync(join(project, 'node_modules/highwater/dist/THIRD-PARTY-LICENSES.txt'), 'utf8');
   expect(licenses).toMatch(/^svelte \d/m);
@@ -46,7 +47,7 @@ test('the package includes the page, its license and notice, and the licenses of
   expect(licenses).toMatch(/^@fontsource-variable\/inter \d/m);
 });
 
-test('the installed command passes a drill that kills a leader', async () => {
+test('the installed CLI runs the leader-crash drill, which passes', async () => {
   expect(extractDrillSummary(await runCommand(project, 'npx', ['--no', 'highwater', ...drillArguments]))).toMatch(
     /lost/,
   );

@@ -1,6 +1,6 @@
-// `npm run package-check`: checks every way to install the last commit. It packs a fresh clone and uses the tarball in
-// another project, builds the single executable, and installs from a git URL. Needs git and npm's registry or cache.
-// Each `-- --node PATH` also runs the installed package on that version of Node.
+// `npm run package-check` tests three ways to install the last commit: a tarball packed from a fresh clone, the single
+// executable, and a git URL. It needs git and npm's registry or cache. Add `-- --node PATH`, once or several times, to
+// also run the installed package on other versions of Node.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -41,7 +41,10 @@ async function check(name: string, work: () => Promise<string | void>): Promise<
   }
 }
 
-/** Starts a long-running command, passes the first match in its output to `use`, and then shuts the command down. */
+/**
+ * Starts the installed CLI with `args`, and waits until its output matches `pattern`. Then passes the match to `use`,
+ * and stops the CLI afterwards.
+ */
 async function whileRunning(
   cwd: string,
   node: string,

@@ -21,8 +21,8 @@ export class ResponseCorrupter {
   oneIn = Infinity;
   count = 0;
   /**
-   * Returns false to skip a corruption, for example one that the receiver could not detect and that would do lasting
-   * harm.
+   * A hook that can veto a corruption by returning false. Use it for corruptions that the receiver cannot detect and
+   * that would do lasting harm.
    */
   allowsCorruption: (asked: SentRequest, right: Buffer, corrupted: Buffer) => boolean = () => true;
   /** The most recent corrupted responses, for the failure report. */
@@ -33,7 +33,7 @@ export class ResponseCorrupter {
     this.#random = random;
   }
 
-  /** Returns the frame to deliver for a response, possibly corrupted, including its length prefix. */
+  /** Returns the response as a frame with a length prefix, after possibly corrupting it. */
   deliver(asked: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     if (this.oneIn === Infinity || random.below(this.oneIn) > 0) return framed(response, response.length);
@@ -52,8 +52,8 @@ export class ResponseCorrupter {
   #corrupt(asked: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     const kind = random.below(20);
-    // Only rarely mutate the whole response including its correlation id, because the client rejects a response with a
-    // wrong id without decoding it.
+    // Corrupt the correlation id only rarely, because the client rejects a response with a wrong id without decoding
+    // it.
     if (kind === 0) return mutateBytes(response, random);
     if (kind < 12) {
       const other = withOtherValue(asked, response, random);
@@ -72,7 +72,7 @@ function framed(response: Buffer, length: number): Buffer {
   return Buffer.concat([prefix, response]);
 }
 
-/** Returns null if the response cannot be decoded, modified and encoded again. */
+/** Decodes the response, replaces one value and encodes it again. Returns null if any of these steps fails. */
 function withOtherValue({ api, version }: SentRequest, response: Buffer, random: Random): Buffer | null {
   const headerBytes = responseHeaderVersion(api, version) === 0 ? correlationIdBytes : correlationIdBytes + 1;
   try {
@@ -84,9 +84,7 @@ function withOtherValue({ api, version }: SentRequest, response: Buffer, random:
   }
 }
 
-/**
- * Matches the responses on one connection to their requests, so that they can be corrupted according to their schema.
- */
+/** Tracks the requests on one connection, so that each response can be decoded and corrupted with the right schema. */
 export class ResponseInterceptor {
   readonly #asked = new Map<number, SentRequest>();
   readonly #requests = new FrameSplitter({ frameBytesMax });

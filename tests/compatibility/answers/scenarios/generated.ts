@@ -58,8 +58,8 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
         // them at different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
-        // Realistic values for the generator to pick from. The topic id differs between the two clusters, so it must
-        // not be part of the random seed.
+        // Realistic values for the generator to pick from. The topic id differs between the two clusters, but the
+        // random choices do not depend on its value.
         const words: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
