@@ -8,11 +8,11 @@ export type ClientGap = {
   readonly fromMs: number;
   /** Null while the gap lasts. */
   readonly toMs: number | null;
-  /** The affected partitions. Empty while the run is in progress, because samples cover a client as a whole. */
-  readonly partitions: readonly string[];
   /**
-   * The longest time that any single partition was unavailable during this gap. The verdict reports the same duration.
+   * The affected partitions. Empty while the run is in progress, because the live samples have no per-partition data.
    */
+  readonly partitions: readonly string[];
+  /** The longest time that a single partition was unavailable during this gap, or null while the gap lasts. */
   readonly longestMs: number | null;
   /** True if writes were acknowledged late rather than not at all. */
   readonly isSlow?: boolean;
@@ -34,8 +34,8 @@ const unreadFromMs = 500;
  */
 const slowFromMs = 2000;
 /**
- * A gap's label includes a duration only if the longest outage of a single partition covers at least this fraction of
- * the gap.
+ * A gap can merge the outages of several partitions. Its label shows the longest of them only if that covers at least
+ * this fraction of the gap, so that the number matches the drawn width.
  */
 const coveredShareMin = 0.9;
 
@@ -144,8 +144,8 @@ export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: rea
 }
 
 /**
- * Classifies a producer's longest write outage. It is `slow` if it lasted at least `slowFromMs`, no record failed, and
- * the highest latency was less than half of its duration. Otherwise it is `blocked`.
+ * Classifies a producer's longest write outage as `slow` if acknowledgements kept arriving during it, and as `blocked`
+ * otherwise. It applies the same thresholds as `areWritesSlow`.
  */
 export function describeWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessons, nextDrillAfter } from './course.ts';
 
-test('every catalog drill is in the course exactly once', () => {
+test('every built-in drill, except for incidents, is in the course exactly once', () => {
   const catalog = readdirSync(new URL('../drills/catalog', import.meta.url))
     .filter((file) => !file.startsWith('incident-'))
     .map((file) => file.replace('.yaml', ''));

@@ -33,7 +33,7 @@ const partition: ElectionRecord = {
 };
 const wait: ClientOutage = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
 
-it('splits the longest producer wait into phases that add up to its duration, including the phases of a controller election', () => {
+it('splits the longest write outage into phases, including those of a controller election', () => {
   const outage = findLongestElectionOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });
   expect(outage?.title).toBe('The longest wait, for writes to payments-0');
   expect(outage?.phases.map(({ name, ms, setting }) => [name, ms, setting])).toEqual([

@@ -104,7 +104,8 @@ export function findLongestElectionOutage(verdict: Judged): ElectionOutage | nul
       ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
-    // Report at least the producer wait that the drill's verdict shows, even if the election phases add up to less.
+    // The phases may add up to slightly less than the write outage. Use the larger duration, so that it is never below
+    // the one shown in the verdict.
     return outage && { ...outage, ms: Math.max(outage.ms, wait.toMs - wait.fromMs) };
   }
   const longest = longestElection(verdict);

@@ -84,8 +84,8 @@ const periods = [
 ] as const;
 
 /**
- * Formats a configured duration in the largest unit that divides it evenly, such as 30 s, 15 min or 7 d. Falls back to
- * `formatDuration`.
+ * Formats a configured duration in the largest unit that divides it evenly, such as 30 s, 15 min or 7 d. Other values,
+ * such as 90 s, are formatted by `formatDuration`.
  */
 export function formatPeriod(ms: number): string {
   const unit = periods.find(([length]) => ms >= length && ms % length === 0 && (length > 1_000 || ms < 60_000));

@@ -3,7 +3,10 @@
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from './format.ts';
 
-/** Returns a sentence on which phase of the response took longest, or null if no one was on call. */
+/**
+ * Returns feedback on the user's response to an incident: the stage at which it failed, or else the stage that took
+ * longest. Returns null if no user was on call or the incident never began.
+ */
 export function incidentLessonText(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;
   if (onCall === null || brokeAtMs === null) return null;

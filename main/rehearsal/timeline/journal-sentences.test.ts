@@ -35,7 +35,7 @@ test('warns about a partition without a leader and about an unclean election', (
   expect(told({ ...elected, unclean: true })).toContain('records may be lost');
 });
 
-test('describes a rejected vote with its reason', () => {
+test('the sentence for a rejected quorum vote includes the reason', () => {
   expect(
     told({
       kind: 'quorum.voteAnswered',

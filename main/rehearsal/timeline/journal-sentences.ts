@@ -43,8 +43,8 @@ type EventStyle = {
   readonly label: string;
   readonly tone: EventTone;
   /**
-   * How important the event is for the running commentary on screen. 0: never mentioned. 1: mentioned if nothing else
-   * happened. 2: always mentioned.
+   * The event's priority for the one-line commentary on screen. It shows the latest event of weight 2, or else the
+   * latest of weight 1. Events of weight 0 are never shown there.
    */
   readonly weight: 0 | 1 | 2;
 };

@@ -72,8 +72,8 @@ const letterWidth = 5.8;
 const lettersMin = 6;
 
 /**
- * Places a label in the bar between the pixel positions `left` and `right`, clear of the lane's marks: in the first
- * free stretch that holds all of it, or else shortened in the widest one.
+ * Positions a label in the bar from pixel `left` to `right` so that it does not overlap the marks on the bar. Uses the
+ * first free stretch that is wide enough. If there is none, the label is shortened to fit the widest stretch.
  */
 export function placeBarLabel(
   label: string,

@@ -16,8 +16,8 @@ type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: 
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
 /**
- * If a run has at most this many partitions, each partition gets a timeline lane. Otherwise only partitions whose
- * leader changed or was down get a lane.
+ * If a run has at most this many partitions, each gets a timeline lane. Otherwise lanes are drawn only for partitions
+ * whose leader changed or was down, up to `partitionsMax`.
  */
 const calmPartitionsMax = 3;
 const partitionsMax = 8;

@@ -8,7 +8,10 @@ export const ledgerChartTitle = 'What became of each client’s records';
 
 export type LedgerBar = {
   readonly label: string;
-  /** The non-empty outcomes. `share` is relative to the client that sent the most records. */
+  /**
+   * One bar segment for each outcome that occurred. `share` is its record count divided by the total of the client that
+   * sent the most records.
+   */
   readonly parts: readonly { readonly text: string; readonly tone: StateTone; readonly share: number }[];
 };
 
@@ -16,7 +19,8 @@ export function buildLedgerBars({ ledgers = [], producers }: DrillVerdict): read
   const most = Math.max(1, ...ledgers.map(({ sent }) => sent));
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;
-    // With acks=0, no record is acknowledged, but a missing one is lost all the same.
+    // A missing record that was never acknowledged is shown as failed and not as lost. The exception is acks=0, where
+    // the client assumes that every sent record was written.
     const failed = acks === '0' ? 0 : lost - lostAcknowledged;
     const outcomes: readonly (readonly [number, string, StateTone])[] = [
       [once, 'written once', 'ok'],

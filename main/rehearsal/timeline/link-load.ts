@@ -3,8 +3,8 @@
 import type { DrillSample } from '../../contract/drill-views.ts';
 
 /**
- * The window over which bandwidth use is averaged. It is long enough to even out single fetch responses, each of which
- * can occupy a slow link for half a second.
+ * The window over which bandwidth use is averaged. It must span several fetch responses, and one response can take half
+ * a second on a slow link.
  */
 const windowMs = 2000;
 
@@ -33,8 +33,8 @@ export function computeLinkLoads(samples: readonly DrillSample[]): readonly Link
 }
 
 /**
- * Returns the loads of the most and the least used link at the moment when they differed most, or null if no link was
- * limited.
+ * Returns the loads of the most and the least used link at the moment when they differed most. Returns null if no link
+ * was limited for a whole averaging window.
  */
 export function summarizeLinkLoads(
   samples: readonly DrillSample[],

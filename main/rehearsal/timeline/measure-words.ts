@@ -62,7 +62,7 @@ const labels: Readonly<Record<string, string>> = {
   repairMs: 'Time to the fix',
 };
 
-/** Descriptions of the ways in which consumers and copiers can mishandle records that are intact in the log. */
+/** Formatters for the measures that count failures of consumers and copiers, such as skipped records. */
 const harms: Readonly<Record<string, (count: number) => string>> = {
   skipped: (count) => `${formatCount(count)} never processed`,
   overtaken: (count) => `${formatCount(count)} read out of order`,
@@ -72,7 +72,8 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
   workedAgain: (count) => `${formatCount(count)} processed again`,
 };
 /**
- * Metrics that are mentioned only if the drill has an expectation for them, because every restart repeats some work.
+ * These measures are reported only if the drill has an expectation for them. Reprocessing is normal after any restart,
+ * so it is usually not worth mentioning.
  */
 const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain']);
 

@@ -2,7 +2,10 @@
 
 type Member = { readonly memberId: string; readonly clientId: string };
 
-/** Maps member ids to client ids. Members that share a client id also get the end of their member id. */
+/**
+ * Maps each member id to a display name. The name is the client id, followed by the end of the member id if the client
+ * id is empty or not unique.
+ */
 export function buildMemberDisplayNames(members: readonly Member[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   for (const { clientId } of members) counts.set(clientId, (counts.get(clientId) ?? 0) + 1);

@@ -1,4 +1,4 @@
-// Chooses what a verdict offers to do next, for the page and the HTML report.
+// Chooses the drill or incident to suggest after a run, for the page and the HTML report.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { nextDrillAfter } from './course.ts';

@@ -9,7 +9,7 @@ import type {
 } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration, plural } from './format.ts';
 
-/** For each Kafka request, a phrase that describes it in the present tense and one in the past tense. */
+/** Describes the common Kafka requests in plain words, in the present and in the past tense. */
 const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   OffsetCommit: ['commits its offsets', 'committed its offsets'],
   TxnOffsetCommit: ['adds its offsets to the transaction', 'added its offsets to the transaction'],

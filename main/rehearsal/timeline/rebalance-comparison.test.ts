@@ -23,7 +23,7 @@ function told(...entries: readonly (readonly [number, JournalEntry])[]): Journal
   });
 }
 
-test("counts a dead member's partitions as unassigned from its death, not from its session timeout", () => {
+test("a crashed member's partitions count as unassigned from the crash, not from the session timeout", () => {
   const removed = { kind: 'group.memberRemoved', groupId: 'a', memberId: 'one', reason: 'session timeout' } as const;
   const events = told(
     [0, rebalancing('a')],

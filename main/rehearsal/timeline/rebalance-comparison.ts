@@ -21,18 +21,15 @@ export type GroupRebalance = {
   /** The number of partitions that changed owner. */
   readonly moved: number;
   /**
-   * The number of partitions that were temporarily unassigned. The following two fields give the longest and the total
-   * time that they spent unassigned.
+   * The number of partitions that were temporarily unassigned. `longestMs` and `totalMs` are the maximum and the sum of
+   * their unassigned times.
    */
   readonly unowned: number;
   readonly longestMs: number;
   readonly totalMs: number;
 };
 
-/**
- * A rebalance that began up to this long before the recorded time of the triggering event is still attributed to that
- * event.
- */
+/** A clock tolerance: a rebalance is attributed to an event even if it appears to start up to this long before it. */
 const leadMs = 50;
 
 /**

@@ -117,7 +117,7 @@ it('a cooperative rebalance leaves only the moving partition unassigned, over tw
   ]);
   expect(rebalances[0]?.moves).toEqual([{ partition: 'orders-1', from: 'a', to: 'b', lostMs: 150, gainedMs: 190 }]);
   expect(rebalances[1]?.moves).toEqual([]);
-  // The diagram of the second round starts before the revocation in the first round.
+  // The second round's diagram must include the revocation at 150 ms, although that happened in the first round.
   const picture = rebalances[0] === undefined ? null : layOutRebalanceDiagram(rebalances[0], lanes, 1000);
   expect(picture?.fromMs).toBeLessThan(150);
   expect(picture?.unowned).toEqual([{ fromMs: 150, toMs: 190, count: 1 }]);

@@ -10,7 +10,7 @@ import { buildMemberDisplayNames } from './member-name.ts';
 export type RebalanceKind = 'eager' | 'cooperative' | 'KIP-848' | 'share' | 'streams' | null;
 
 export type PartitionMove = {
-  /** `topic-partition`. */
+  /** The partition's name, such as `orders-0`. */
   readonly partition: string;
   /** The previous and the new owner's member id. Null means unassigned. */
   readonly from: string | null;
@@ -33,10 +33,14 @@ export type Rebalance = {
   readonly tookMs: number | null;
   readonly joined: readonly string[];
   readonly removed: readonly { readonly memberId: string; readonly reason: string }[];
-  /** The partitions assigned in this rebalance, including those that returned to their previous owner. */
+  /**
+   * The partitions assigned in this rebalance, including those that returned to their previous owner. Also lists those
+   * that it revoked and that never got a new owner.
+   */
   readonly moves: readonly PartitionMove[];
   /**
-   * The number of partitions revoked in this rebalance and assigned in a later one, as in a cooperative first round.
+   * The number of partitions that this rebalance revoked and a later rebalance assigned. The first round of a
+   * cooperative rebalance does this.
    */
   readonly released: number;
 };
@@ -60,13 +64,16 @@ export type MemberLane = {
 };
 
 export type GroupHistory = {
-  /** Newest first. */
+  /** The group's rebalances, newest first. */
   readonly rebalances: readonly Rebalance[];
-  /** Sorted by name. */
+  /** One lane per member, sorted by name. */
   readonly lanes: readonly MemberLane[];
 };
 
-/** Returns the longest time that a partition was unassigned, or null if none was. */
+/**
+ * Returns the longest time from a partition's revocation to its next assignment, or null if no partition was
+ * reassigned.
+ */
 export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | null {
   const gaps = moves.flatMap(({ lostMs, gainedMs }) =>
     lostMs === null || gainedMs === null ? [] : [gainedMs - lostMs],
@@ -119,7 +126,10 @@ class HistoryFold {
   readonly #held = new Map<string, ReadonlySet<string>>();
   readonly #owners = new Map<string, string>();
   readonly #lost = new Map<string, Lost>();
-  /** The rebalance in progress. Events that precede its trigger are collected in `#next`. */
+  /**
+   * The rebalance in progress, or null. While it is null, member changes are collected in `#next`, which becomes the
+   * next rebalance.
+   */
   #open: OpenRebalance | null = null;
   #next: OpenRebalance = newRebalance();
 

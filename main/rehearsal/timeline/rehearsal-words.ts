@@ -68,7 +68,7 @@ export function buildComparisonRows({ predicted, observed, responses, difference
   ];
 }
 
-/** Returns the clauses of the sentence that a rehearsal's verdict leads with. */
+/** Describes what stopped working during a rehearsed outage, as clauses for the verdict's headline. */
 export function describeRehearsalOutcome(
   outcome: OutageOutcome,
 ): { readonly text: string; readonly tone: StateTone }[] {

@@ -3,7 +3,10 @@ import type { DrillSample, DrillVerdict, Ledger } from '../../contract/drill-vie
 import type { IncidentReport } from '../../contract/incident-views.ts';
 import { buildRunCharts, chooseMainChart } from './run-charts.ts';
 
-/** Builds samples 100 ms apart. Each period is a number of samples, their rate, and the oldest pending record's age. */
+/**
+ * Builds samples 100 ms apart. Each argument describes one period of steady traffic as `[sample count, records per
+ * second, age of the oldest pending record]`.
+ */
 function samplesOf(...periods: (readonly [count: number, perSecond: number, pendingMs?: (index: number) => number])[]) {
   const samples: DrillSample[] = [];
   let acknowledged = 0;
@@ -26,7 +29,7 @@ function samplesOf(...periods: (readonly [count: number, perSecond: number, pend
   return samples;
 }
 
-/** One second of traffic, 40 s without any, and a backlog that takes longer to drain than the traffic had lasted. */
+/** Simulates 1 s of normal traffic, a 40 s outage, a 2 s catch-up spike and 1 s of normal traffic. */
 const samples = samplesOf(
   [10, 300],
   [400, 0, (index) => index * 100],
@@ -63,7 +66,7 @@ test('writes that are acknowledged late but steadily are labeled slow, not block
   expect(buildRunCharts({ samples: slow, gaps })[0]?.bands[0]?.label).toBe('writes slow 14.1 s on 1 partition');
 });
 
-test('the zeros that earlier versions saved for a leaderless partition are not drawn as offsets', () => {
+test('the offsets chart leaves a gap where an older run file has zeros for a leaderless partition', () => {
   const logEnd = charts.find(({ kind }) => kind === 'offsets')?.lines[1];
   expect(logEnd?.values.slice(9, 11)).toEqual([300, null]);
 });
@@ -87,8 +90,8 @@ test.each<[string, Partial<DrillVerdict>]>([
   ['offsets', { measures: { lost: 3 }, ledgers: [{ ...ledger, lostAcknowledged: 3 }] }],
   ['records', { ledgers: [ledger, { ...ledger, twice: 1 }] }],
   ['latency', { ...expecting('maxLag'), chart: 'latency' }],
-  // The named chart has no data, because the logs were not read.
+  // Falls back to `writes`, because the requested `records` chart has no data.
   ['writes', { chart: 'records' }],
-])('the verdict leads with the %s chart for %j', (kind, verdict) => {
+])('the main chart is %s for the verdict %j', (kind, verdict) => {
   expect(chooseMainChart({ expectations: [], measures: {}, ...verdict } as DrillVerdict, charts)).toBe(kind);
 });

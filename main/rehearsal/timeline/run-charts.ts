@@ -34,7 +34,10 @@ export type RunChart = {
 const headroom = 1.5;
 /** The steady level is this quantile of the values, so that a few outliers do not set the scale. */
 const steadyQuantile = 0.85;
-/** Consumers read a producer's backlog up to this many samples after it was acknowledged. */
+/**
+ * The catch-up spike after an outage is assumed to last this many samples longer, because consumers read the backlog
+ * slightly after it is acknowledged.
+ */
 const catchUpSamples = 3;
 
 const formatRounded = (value: number): string => formatCount(Math.round(value));
@@ -60,7 +63,8 @@ export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
     }));
   const blocked = bands('writes', producers);
   const unread = bands('reads', groups);
-  // Reads also stop when nothing is written, so shade the blocked writes unless the groups had outages of their own.
+  // The periods to shade in the consumer charts. If the groups had no outage of their own, use the write outages, which
+  // explain why nothing was read.
   const stalled = unread.length > 0 ? unread : blocked;
   const writes = lines(producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond);
   const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond);
@@ -130,7 +134,10 @@ function linkLines(samples: readonly DrillSample[]): readonly RunChartLine[] {
   });
 }
 
-/** The records between the high watermark and the log end are uncommitted and may be lost. */
+/**
+ * Returns a topic's high watermark line and log end line. The records between the two are not committed yet and may be
+ * lost.
+ */
 function offsetLines(topic: string, samples: readonly DrillSample[]): readonly RunChartLine[] {
   const firstWritten = samples.findIndex((sample) => (sample.topics?.[topic]?.logEndOffset ?? 0) > 0);
   const values = (of: 'highWatermark' | 'logEndOffset') =>

@@ -22,7 +22,8 @@ test("a producer's lane shows a gap while its records wait or are rejected", () 
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
   expect(spansOf(...refused, sample(500, 12, 9))).toEqual([[100, 500]]);
   expect(spansOf(...refused)).toEqual([[100, null]]);
-  // The producer was stopped.
+  // The failures stop without a new acknowledgement, as when the producer is shut down. The gap ends at the last
+  // failure.
   expect(spansOf(...refused, sample(500, 10, 9), sample(600, 10, 9))).toEqual([[100, 400]]);
 });
 
@@ -37,7 +38,7 @@ test('sorts member lanes numerically', () => {
   ).toEqual(['billing-1', 'billing-2', 'billing-10']);
 });
 
-test("a broker's bars are labeled, do not overlap, and are the only entries of the legend", () => {
+test("a broker's lane has one labeled bar for each state, and the legend lists only those states", () => {
   const kinds: JournalEntry['kind'][] = [
     'process.killed',
     'process.exited',

@@ -68,7 +68,10 @@ const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
   'process.exited': { tone: 'muted', text: 'not running' },
 };
 
-/** A new span begins whenever the broker's process or its fencing changes, so that spans and labels never overlap. */
+/**
+ * Builds a broker's lane. A new span begins whenever its process state or fencing state changes, so that spans never
+ * overlap.
+ */
 function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
   const spans: LaneSpan[] = [];
   let down: Downtime | null = null;

@@ -71,7 +71,7 @@ test("simplifyRebalanceReason removes UUIDs and empty details from a coordinator
   );
 });
 
-test('narrates fencing only for a transactional id that was already used in this run', () => {
+test('mentions producer fencing only if the transactional id was used earlier in the same run', () => {
   const identity = { transactionalId: 'drill-exact', producerId: 4, producerEpoch: 1 };
   const fenced: JournalEntry = { kind: 'transaction.fenced', ...identity, fencedEpoch: 0 };
   expect(

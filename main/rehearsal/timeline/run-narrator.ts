@@ -22,7 +22,7 @@ const faults: readonly JournalEntry['kind'][] = [
   'process.stopping',
   'fault.added',
 ];
-/** The journal events that a controller's decision, such as a leader election, can name as its cause. */
+/** The kinds of journal event that can be the cause of a controller decision, such as a leader election. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
 export class RunNarrator {
@@ -124,8 +124,8 @@ export class RunNarrator {
           2,
         );
       case 'transaction.fenced':
-        // Ignore fencing of a transactional id that this run has not used yet. It only fences a producer from an
-        // earlier run.
+        // If this run has not used the transactional id yet, the fenced producer is from an earlier run, so do not
+        // mention it.
         if (!this.#transactional.has(entry.transactionalId)) return null;
         return told(
           `${entry.transactionalId} has a new process with epoch ${entry.producerEpoch}: the previous one is fenced`,

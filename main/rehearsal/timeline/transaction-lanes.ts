@@ -8,7 +8,7 @@ type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: T
 type Open = { fromMs: number; preparedMs: number | null; text: string };
 
 type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
-  /** Null includes transactions on any topic. */
+  /** The topics whose transactions are shown, or null for all topics. */
   readonly topics: readonly string[] | null;
 };
 

@@ -87,7 +87,10 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
   ];
 }
 
-/** Formats the time from the failure to `atMs`, or returns null if either did not occur. */
+/**
+ * Formats the time from the start of the incident to `atMs`. Returns null if `atMs` is null or the incident never
+ * began.
+ */
 export function timeSinceFailureText(report: IncidentReport, atMs: number | null): string | null {
   return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
 }

@@ -36,7 +36,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     };
   }
   const unmet = expectations
-    // An incident's status already reports whether it was diagnosed and fixed.
+    // Omit an incident's diagnosis and repair expectations, because its status already reports them.
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>
@@ -77,8 +77,8 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
 }
 
 /**
- * The measures that count mishandled records, most severe first. In the headline, each text is appended to the name of
- * the affected client.
+ * The measures that count mishandled records, most severe first. Each text follows the client's name in the headline,
+ * as in "billing never processed 3 records".
  */
 const harms: readonly (readonly [measure: string, tone: StateTone, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
@@ -96,7 +96,7 @@ const harms: readonly (readonly [measure: string, tone: StateTone, text: (count:
   ['standstills', 'degraded', (count) => `stalled ${plural(count, 'time')}`],
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
 ];
-/** The sentence names at most this many harms. The details list all of them. */
+/** The maximum number of client failures that the headline mentions. */
 const harmsMax = 3;
 
 function describeHarms({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
@@ -125,7 +125,7 @@ function describeSafety({ measures, producers }: DrillVerdict): Clause {
   return { text: `no ${producers.length === 0 ? '' : 'acknowledged '}record was lost`, tone: 'ok' };
 }
 
-/** Describes the main effect on the clients' progress. */
+/** Describes the most relevant effect on availability, such as blocked writes or a peak in consumer lag. */
 function describeAvailability({ measures, expectations, gaps, elections, producers, chart }: DrillVerdict): Clause[] {
   const value = (name: string): number => measures[name] ?? 0;
   const isExpected = (name: string): boolean => value(name) > 0 && expectations.some(({ measure }) => measure === name);

@@ -5,7 +5,7 @@ import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-v
 
 export type ReconstructedOutage = {
   readonly client: string;
-  /** `topic-partition`. */
+  /** The partition's name, such as `orders-0`. */
   readonly partition: string;
   readonly errorAtMs: number;
   /** The text of the first error. */
@@ -91,7 +91,10 @@ function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly Ele
   };
 }
 
-/** Returns the partition's last election before the recovery. */
+/**
+ * Returns the election that ended an outage: the partition's last election before the client recovered. Returns null if
+ * there was none, or if it was too long before the outage.
+ */
 function electionOf(
   partition: string,
   errorAtMs: number,
@@ -122,9 +125,11 @@ export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number
   const phases: OutagePhase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
-    // Without a new leader, there is no discovery phase.
+    // If the leader did not change, the client spent this time waiting for responses and not searching for a new
+    // leader.
     { name: election === null && leaderAtMs === null ? 'unanswered' : 'learning', fromMs: decided, toMs: refusedFrom },
-    // A rejection by the new leader proves that the client has found it, regardless of the metadata events.
+    // This phase may begin before the client's "new leader" event, because a rejection by the new leader proves that
+    // the client has found it.
     { name: 'refused', fromMs: refusedFrom, toMs: refusedTo },
     { name: 'writing', fromMs: refusedTo, toMs: end },
   ];
