@@ -23,7 +23,7 @@
   const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();
   const model = getModel();
   const form = new GenerateForm(cluster.bridge);
-  // The component is recreated for each topic.
+  // Load the schemas only once. `topic` never changes, because the dialog is recreated for each topic.
   untrack(() => void form.load(topic, Boolean(model.current.facts.schemaRegistryUrl)));
 
   const own = $derived(workspaces.find(workspace));
@@ -35,7 +35,7 @@
   let seconds = $state<number | null>(null);
   let seed = $state('1');
 
-  // The form's input is remembered even after generation starts, because users often generate the same load again.
+  // Keep the form's values even after it is submitted, because users often generate the same load again.
   const memory = rememberForm(
     clusterPreferences,
     untrack(() => `generate:${topic}`),
@@ -90,7 +90,7 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Reset the select to the current value source until the chosen subject's schema has loaded, since loading
+            // Undo the selection for now. The select shows the chosen subject only after its schema has loaded, which
             // can fail.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);

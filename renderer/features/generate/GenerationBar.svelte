@@ -1,4 +1,7 @@
-<!-- A bar on every screen that shows each generation run's topic and actual rate, with a Stop button. -->
+<!--
+  Shows a bar above the cluster's screens for each message generator, with its topic, its actual rate and a Stop
+  button.
+-->
 <script lang="ts">
   import Factory from '@lucide/svelte/icons/factory';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,5 @@
-// The state of the generate dialog: the source of keys and values, and an example value.
+// The state of the "Generate messages" dialog. It tracks how keys and values are generated, and builds an example
+// value.
 
 import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -18,11 +19,12 @@ export class GenerateForm {
   /** The key source: `schema`, `field:NAME`, `number` or `none`. */
   key = $state('number');
   keySubject = $state<string | null>(null);
-  /** Why a schema is unavailable, and how to retry. */
+  /** The error from loading a schema, with a callback that retries the load. It is null if there is no error. */
   problem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
   /**
-   * Whether the key's or the value's schema failed to load. Each flag stays set until the user chooses another source.
+   * Whether the key schema and the value schema are unavailable. A flag is set if the schema failed to load or is still
+   * being looked up.
    */
   #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaWriter | null>(null);
@@ -50,8 +52,8 @@ export class GenerateForm {
   );
 
   /**
-   * Whether keys or values would be written without a schema because their schema failed to load. It is false if the
-   * user chose to use no schema.
+   * Whether keys or values would be written as plain text because their schema is unavailable. The dialog asks for the
+   * user's consent in that case.
    */
   readonly lacksSchema = $derived(
     (this.#failed.value && this.subject === null) || (this.#failed.key && this.key !== 'none'),

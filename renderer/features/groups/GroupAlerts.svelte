@@ -1,7 +1,6 @@
 <!--
-  Shows a notice when a watched group stalls or stops. In an unfocused browser tab, it also raises a desktop
-  notification. In the desktop app, the page has no notification permission, because the Electron shell raises the
-  notification instead.
+  Shows a notice when a watched consumer group stalls or stops. In a browser tab without focus, it also raises a system
+  notification. In the desktop app, Electron's main process raises that notification instead.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';

@@ -34,8 +34,9 @@
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
   /**
-   * The Undo button rechecks whether an undo is possible when this string changes. The string omits the committed
-   * offsets while the group has members, because active members commit constantly.
+   * The Undo button checks again whether an undo is possible each time this string changes. For a group without
+   * members, the string holds the committed offsets. An active group commits constantly, so its string holds only the
+   * member count.
    */
   const committed = $derived(
     group.members.length > 0
@@ -88,7 +89,9 @@
   ]);
 
   /**
-   * The number of offsets that the deletion would remove, and how many records a consumer would then reread or skip.
+   * The effect of the deletion that is being confirmed. `partitions` counts the committed offsets that it removes. A
+   * consumer would afterwards reread `again` records with `auto.offset.reset=earliest`, or skip `skipped` records with
+   * `latest`.
    */
   const forgotten = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {

@@ -57,7 +57,10 @@
         if (lag !== null) peak.set(key, Math.max(peak.get(key) ?? 0, lag));
     return peak;
   });
-  /** Sparklines span at least one minute and are right-aligned, like the charts above. */
+  /**
+   * A sparkline has room for at least this many samples (one minute). If there are fewer, they are aligned to the
+   * right.
+   */
   const trailLeast = 60;
   const mostPeak = $derived(Math.max(1, ...peaks.values()));
   /** Include the current lag, because the samples may be a second old. */

@@ -33,8 +33,8 @@
     <RefusalBox refusal={history.refusal} onretry={load} />
   {:else}
     <!--
-      The chart breaks its line where points are more than three times `everyMs` apart. Passing half the real interval
-      makes a single missing minute appear as a gap.
+      TimeChart draws a gap where two points are more than 3 × `everyMs` apart. Pass half the real interval, so that
+      even one missing point shows as a gap.
     -->
     <TimeChart
       label="Lag history, last 24 hours"

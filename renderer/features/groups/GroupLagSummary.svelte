@@ -44,7 +44,8 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // Skip partitions whose lag is unknown, because `listLagWarnings` already has a warning for them.
+    // Ignore the problems of partitions whose lag is unknown, because `listLagWarnings` already warns about those
+    // partitions.
     const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
     const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
     return [...listLagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];

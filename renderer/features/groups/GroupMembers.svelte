@@ -1,4 +1,7 @@
-<!-- A group's members and their assignments. They are requested from the coordinator whenever the group changes. -->
+<!--
+  A table of a group's members and their assignments. It is reloaded from the coordinator when the group's membership
+  or state changes.
+-->
 <script lang="ts">
   import type { GroupMemberDetail } from '../../../main/contract/group-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';

@@ -125,7 +125,7 @@
     color: var(--text-3);
     white-space: nowrap;
   }
-  /* The shaded span runs from the trigger until the group became stable. */
+  /* The hatched background marks the time from the start of the rebalance until the group became stable. */
   .span {
     position: absolute;
     inset: 22px 16px 8px calc(16px + var(--label));

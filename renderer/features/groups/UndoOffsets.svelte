@@ -28,7 +28,8 @@
     const next = button.nextElementSibling;
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
-    // Recheck even if the undo was refused, because a refusal means that the group's state has changed.
+    // Reload the last change even if the undo was rejected, because a rejection means that the group has changed since
+    // the button was shown.
     await reload();
     isUndoing = false;
     await tick();

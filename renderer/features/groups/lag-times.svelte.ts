@@ -28,7 +28,8 @@ export class LagTimesFeed {
       }
       timer = setTimeout(() => void load(), intervalMs);
     };
-    // The first request is deferred, so that the calling effect does not depend on the state that `groupIds` reads.
+    // Send the first request from a timer. Calling `groupIds` synchronously would make the caller's Svelte effect
+    // depend on the state that it reads.
     let timer = setTimeout(() => void load(), 0);
     return () => {
       isEnded = true;

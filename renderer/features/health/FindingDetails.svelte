@@ -20,8 +20,8 @@
 
   const level = $derived(levelStyles[finding.level]);
   /**
-   * The brokers or the rack whose outage would demonstrate the finding. The list is empty if the finding is not about
-   * an outage.
+   * The brokers or the rack whose outage the finding warns about. The list is empty if the finding is not about an
+   * outage.
    */
   const targets = $derived.by((): OutageTarget[] => {
     const { brokers = [], rack = null } = finding.outage ?? {};

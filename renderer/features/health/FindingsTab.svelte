@@ -1,4 +1,4 @@
-<!-- The findings of a check in order of harm, beside the details of the selected one. -->
+<!-- Lists the findings of a health check, most severe first, beside the details of the selected finding. -->
 <script lang="ts">
   import { checkNames, findingLevels, type CheckReport } from '../../../main/contract/findings.ts';
   import { getPage } from '../../state/context.ts';

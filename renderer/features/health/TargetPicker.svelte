@@ -1,4 +1,7 @@
-<!-- The cluster's brokers, grouped by rack. Clicking a broker or a rack adds it to the what-if or removes it. -->
+<!--
+  Shows the cluster's brokers, grouped by rack. Clicking a broker or a rack toggles whether the outage prediction
+  treats it as down.
+-->
 <script lang="ts">
   import type { OutageBroker } from '../../../main/contract/outage/outage-cluster.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';

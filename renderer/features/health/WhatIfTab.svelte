@@ -1,4 +1,7 @@
-<!-- Predicts what stops without the brokers and racks that the user picks. It changes nothing in the cluster. -->
+<!--
+  The What-if tab. It predicts which partitions and groups would stop working if the selected brokers and racks went
+  down. It changes nothing in the cluster.
+-->
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
   import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';

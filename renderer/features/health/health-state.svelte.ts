@@ -1,6 +1,6 @@
-// The data of the Health screen: the latest health check, and the latest cluster layout (`ClusterShape`) for outage
-// predictions. Each is stored with a fingerprint of the live cluster, so that the screen can detect when it is
-// outdated.
+// The data of the Health screen: the latest health check, and the cluster layout from which outages are predicted. Each
+// result is stored with a hash of the cluster's replication state. The screen marks a result as outdated when that hash
+// changes.
 
 import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
@@ -12,8 +12,8 @@ type Snapshot<Value> = { readonly value: Value; readonly fingerprint: number };
 export class HealthState {
   readonly check = new RequestState<Snapshot<CheckReport>>();
   /**
-   * The cluster layout for outage predictions. It is requested separately from the health check, which is too slow to
-   * repeat on every change because it waits between two samples.
+   * The cluster layout from which outages are predicted. It has its own request, so that it can be refreshed after
+   * every cluster change. The full health check is too slow for that, because it waits between two samples.
    */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();
   readonly #bridge: Bridge;
@@ -32,7 +32,9 @@ export class HealthState {
     return this.shape.load(this.#snapshot(this.#bridge.request('health.shape', {})));
   }
 
-  /** Whether brokers, leaders or ISRs have changed since the snapshot was requested. */
+  /**
+   * Whether the cluster's replication state, such as its leaders or ISRs, has changed since this result was requested.
+   */
   isOutdated({ value }: RequestState<Snapshot<unknown>>): boolean {
     return value !== null && value.fingerprint !== this.#fingerprint();
   }

@@ -26,7 +26,7 @@ test('the replication fingerprint changes with the ISR or min.insync.replicas, b
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
-test('outageSubjects gives the effect on each partition and group, and marks those that are already broken', () => {
+test('outageSubjects lists the affected partitions and groups, and marks those that were already failing before the outage', () => {
   const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
   const rows = outageSubjects(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(

@@ -6,7 +6,10 @@ import type { OutagePrediction } from '../../../main/contract/outage/predict-out
 import { formatCount } from '../../text/format.ts';
 
 export type Subject = {
-  /** A `text` row is a line of evidence, which has no page of its own. */
+  /**
+   * The type of resource that the row links to. A `text` row is a plain line of evidence for a finding, and has no
+   * link.
+   */
   readonly kind: 'topic' | 'partition' | 'group' | 'broker' | 'text';
   readonly name: string;
   readonly note?: string;

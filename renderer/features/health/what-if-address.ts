@@ -1,4 +1,4 @@
-// Stores the brokers and racks of a what-if in the page's address, as in `?without=broker:2,rack:a`.
+// Stores the brokers and racks that are selected for an outage prediction in the URL, as in `?without=broker:2,rack:a`.
 
 import {
   formatOutageTarget,

@@ -1,4 +1,7 @@
-<!-- The details of an incident: the time to notice, diagnose and fix it, its cause, and the signs that pointed to it. -->
+<!--
+  The report of a finished incident. It shows how long the user took to notice, diagnose and fix the problem, and
+  explains the cause and its symptoms.
+-->
 <script lang="ts">
   import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';
   import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
