@@ -9,7 +9,10 @@ export class SchemaProblem extends Error {
 }
 
 const shortTextBytes = 48;
-/** A scratch buffer shared by all ByteReaders, because creating a DataView costs more than decoding a small record. */
+/**
+ * A buffer for decoding fixed-size numbers. All ByteReaders share it, because creating a DataView costs more than
+ * decoding a small record.
+ */
 const scratch = new DataView(new ArrayBuffer(8));
 
 export class ByteReader {
@@ -73,7 +76,9 @@ export class ByteReader {
     return (value >> 1n) ^ -(value & 1n);
   }
 
-  /** Reads a zigzag varint like `zigzag`, but avoids bigints for values of up to seven bytes. */
+  /**
+   * Reads a zigzag varint. This is faster than `zigzag`, because it needs no bigint for a varint of up to seven bytes.
+   */
   long(what: string): number | bigint {
     const end = Math.min(this.#end, this.at + 7);
     for (let at = this.at, value = 0, scale = 1; at < end; scale *= 128) {
@@ -87,7 +92,10 @@ export class ByteReader {
     return toNumberIfSafe(this.zigzag(what));
   }
 
-  /** Reads `length` bytes like `text(take())`, but avoids the cost of calling TextDecoder for short ASCII strings. */
+  /**
+   * Reads a UTF-8 string of `length` bytes. Short ASCII strings are decoded directly, which is faster than calling
+   * TextDecoder.
+   */
   string(length: number, what: string): string {
     if (length >= 0 && length <= shortTextBytes && length <= this.left) {
       const codes = new Array<number>(length);
@@ -108,8 +116,6 @@ export class ByteReader {
   within<Result>(name: string, read: () => Result): Result {
     this.path.push(name);
     const result = read();
-    // The path is deliberately not popped in a `finally` block, so that after an exception it still points at the field
-    // that failed.
     this.path.pop();
     return result;
   }
@@ -125,7 +131,10 @@ export class ByteReader {
   }
 }
 
-/** The float 1.1 widens to 1.10000002384185791015625. Returns the shortest decimal that maps to the same float. */
+/**
+ * Removes the extra digits that a float gains as a double. For example, 1.100000023841858 becomes 1.1, which is the
+ * same float.
+ */
 function shortestFloat(value: number): number {
   for (let digits = 6; digits < 9; digits++) {
     const short = Number(value.toPrecision(digits));
@@ -134,7 +143,6 @@ function shortestFloat(value: number): number {
   return value;
 }
 
-/** Returns a number if the value is a safe integer, and a bigint otherwise. */
 export function toNumberIfSafe(value: bigint): number | bigint {
   return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : value;
 }

@@ -18,7 +18,7 @@ export class ByteWriter {
     return this.#bytes.slice(0, this.#length);
   }
 
-  /** Returns a copy of the bytes written since the length was `start`. */
+  /** Returns a copy of the bytes from position `start` to the end. */
   writtenFrom(start: number): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(start, this.#length);
   }

@@ -6,8 +6,8 @@ const perSecond = 1_000_000_000n;
 export const dayNanoseconds = 86_400n * perSecond;
 
 /**
- * Formats as ISO 8601 with 3, 6 or 9 fractional digits, as needed. `isLocal` omits the zone. Returns null outside the
- * range of dates.
+ * Formats nanoseconds since the epoch as ISO 8601, with 3, 6 or 9 fractional digits as needed. `isLocal` omits the "Z".
+ * Returns null if the time is outside the range of JavaScript dates.
  */
 export function formatEpochNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
   const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
@@ -31,7 +31,7 @@ export type ParsedDateTime = { readonly nanoseconds: bigint; readonly hasTime: b
 export function parseDateTime(text: string): ParsedDateTime | null {
   const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
   const dayMs = parseIsoTimeMs(`${date}T00:00:00.000Z`);
-  // Reject dates like February 30, which the parser rolls over into March.
+  // Reject dates such as February 30, which JavaScript would roll over into March.
   if (dayMs === null || formatIsoTime(dayMs)?.startsWith(date) !== true) return null;
   const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
   if (ofDay === null) return null;

@@ -18,7 +18,10 @@ export function parseDecimal(text: string): Decimal | null {
   return scale < 0 ? { unscaled: digits * 10n ** BigInt(-scale), scale: 0 } : { unscaled: digits, scale };
 }
 
-/** Returns the unscaled value at the wanted scale, or null if digits would be lost. */
+/**
+ * Returns the unscaled value of a decimal at the scale `wanted`: 1.5 at scale 2 is 150. Returns null if digits would be
+ * lost.
+ */
 export function rescaleDecimal({ unscaled, scale }: Decimal, wanted: number): bigint | null {
   if (scale <= wanted) return unscaled * 10n ** BigInt(wanted - scale);
   const part = 10n ** BigInt(scale - wanted);

@@ -1,4 +1,5 @@
-// Identifies a message's schema as Confluent's serializers do, either in a payload prefix or in a header. Pure.
+// Writes the schema id of a message as Confluent's serializers do, either as a payload prefix or as a record header.
+// Pure.
 
 import { parseHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';
@@ -22,7 +23,10 @@ export function addConfluentFraming(
 
 export type SchemaHeaderName = '__key_schema_id' | '__value_schema_id';
 
-/** Builds the value of a schema header, for clients that write the payload without framing. */
+/**
+ * Builds the value of the `__key_schema_id` or `__value_schema_id` header. The header identifies the schema by GUID, so
+ * the payload needs no prefix.
+ */
 export function encodeSchemaHeader(guid: string, messageIndexes: readonly number[] | null): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.byte(1);
@@ -31,7 +35,10 @@ export function encodeSchemaHeader(guid: string, messageIndexes: readonly number
   return out.written();
 }
 
-/** Writes the count and the message indexes. The common case of the first message is abbreviated to a single 0. */
+/**
+ * Writes the number of Protobuf message indexes and then the indexes. The common case [0], the file's first message, is
+ * written as a single zero byte.
+ */
 function writeMessageIndexes(out: ByteWriter, messageIndexes: readonly number[] | null): void {
   if (messageIndexes === null) return;
   if (messageIndexes.length === 1 && messageIndexes[0] === 0) return out.byte(0);

@@ -4,14 +4,14 @@ export class InvalidSchema extends Error {
 }
 
 /**
- * Runs code that follows a schema's types recursively, and refuses a schema that exhausts the stack. A fixed depth
- * limit would have to be low enough for every such function on every runtime, and would refuse schemas that work.
+ * Runs `follow`, which walks a schema recursively, and turns a stack overflow into InvalidSchema. A fixed depth limit
+ * is not used, because a limit that is safe on every runtime would reject some usable schemas.
  */
 export function rejectOnStackOverflow<Result>(follow: () => Result): Result {
   try {
     return follow();
   } catch (error) {
-    // V8 and JavaScriptCore report the call stack, and Firefox reports recursion.
+    // A stack overflow is "Maximum call stack…" in V8 and JavaScriptCore, and "too much recursion" in Firefox.
     if (!(error instanceof Error) || !/^(?:Maximum call stack|too much recursion)/.test(error.message)) throw error;
     throw new InvalidSchema('its types refer to each other in a chain that is too long or endless', { cause: error });
   }

@@ -1,4 +1,4 @@
-// Formats numbers as Java does, because the schema text in registries was printed by Java. Pure.
+// Formats numbers as Java does, so that schema text matches the text that Java-based registries print. Pure.
 
 import { JsonNumber } from '../json/json-tree.ts';
 

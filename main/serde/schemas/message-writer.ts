@@ -15,11 +15,11 @@ export type WriterSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
   /** The schema text, including all referenced schemas. */
   readonly text: string;
-  /** The registry's schema id. Null or absent if messages are written without framing. */
+  /** The schema's id in the registry. Null or absent if messages are written without Confluent's schema id prefix. */
   readonly id?: number | null;
   /**
-   * Protobuf only. If true (the default), the first file is the main one, as in a registry. If false, the main file is
-   * the one that no other file uses.
+   * For Protobuf text with several files, selects the main file, which defines the message types to write. If true (the
+   * default), it is the first file. If false, it is the file that no other file uses.
    */
   readonly isMainFirst?: boolean;
 };
@@ -30,25 +30,31 @@ export function parseProtoMessageTypes({ text, isMainFirst = true }: WriterSchem
 }
 
 export type MessageWriter = {
-  /** The full names of the Protobuf message types. Empty for other formats. */
+  /** The full names of the Protobuf message types that the user can choose from. Empty for other formats. */
   readonly messages: readonly string[];
   /**
-   * Returns the writer for a Protobuf message type, or for the first type if `message` is null. Throws InvalidSchema
-   * for an unknown type. The returned writer throws ValueProblem.
+   * Returns the encoder for the Protobuf message type `message`, or for the first type if `message` is null. Other
+   * formats ignore `message`. Throws InvalidSchema for an unknown type.
    */
   writing(message: string | null): ValueWriter;
-  /** Returns the Protobuf message type for the message indexes of the framing. */
+  /**
+   * Returns the full name of the Protobuf message type that Confluent's message indexes select, or null if there is
+   * none.
+   */
   messageAt(messageIndexes: readonly number[]): string | null;
   /**
-   * Returns JSON that encodes back to the same value as `payload`, or null if the decoder's usual output should be
-   * used.
+   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. If it returns null, as
+   * it does for other formats, the caller edits the JSON that the message list shows.
    */
   toEdit(payload: Uint8Array): string | null;
 };
 
 export type ValueWriter = {
   readonly write: (value: Json) => Uint8Array<ArrayBuffer>;
-  /** The Protobuf message indexes, or null for other formats. */
+  /**
+   * Confluent's message indexes for the Protobuf message type. Null for other formats, and for a type outside the main
+   * file.
+   */
   readonly messageIndexes: readonly number[] | null;
 };
 
@@ -93,7 +99,10 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
 
 const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
 
-/** Throws JsonProblem for invalid JSON, and ValueProblem if the value does not match the schema. */
+/**
+ * Parses JSON text and encodes it. Throws JsonProblem for invalid JSON, and ValueProblem if the value does not match
+ * the schema.
+ */
 export function encodeJsonText(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {
   return writer.write(parseJson(json));
 }

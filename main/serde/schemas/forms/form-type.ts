@@ -1,5 +1,5 @@
-// A format-independent description of the input form for a schema: each part's kind, type label and whether it is
-// optional. The edited value itself remains JSON. Pure.
+// Describes the input form in which a user enters a value for an Avro, Protobuf or JSON schema. The description gives
+// the kind and type label of each field, and whether the field is optional. The entered value is kept as JSON. Pure.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 
@@ -9,25 +9,28 @@ export type FormType = { readonly words: string } & (
   | ChoiceForm
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
-  /** `isFree` means that any string is valid, including the empty one. */
+  /**
+   * `isFree` marks free text, which has no required format. The form has a button that sets such a field to the empty
+   * string.
+   */
   | { readonly kind: 'text'; readonly isFree?: boolean }
 );
 
 export type RecordForm = {
   readonly kind: 'record';
-  /** Evaluated lazily, because a type can be recursive. */
+  /** Returns the record's fields. They are built on demand, because a record type can contain itself. */
   readonly fields: () => readonly FormField[];
 };
 
 export type FormField = {
   readonly name: string;
-  /** An alternative field name that the writer accepts. */
+  /** Another name that the encoder accepts for this field, such as its Protobuf JSON name. */
   readonly alias?: string;
   readonly type: FormType;
   readonly doc: string | null;
-  /** Describes the effect of omitting the field, or null if the field is required. */
+  /** A label for what omitting the field means, such as "default 5" or "not set". Null if the field is required. */
   readonly absent: string | null;
-  /** The name of the field's oneof. Only one field of a oneof can be set. */
+  /** The name of the Protobuf oneof that the field belongs to. Only one field of a oneof can be set. */
   readonly oneof?: string | null;
 };
 
@@ -35,26 +38,32 @@ export type FormField = {
 export type ChoiceForm = {
   readonly kind: 'choice';
   readonly options: () => readonly FormType[];
-  /** Returns the option that a value belongs to and the unwrapped value, or null if none matches. */
+  /**
+   * Finds the option that a value belongs to. Returns the option's index and the value without any Avro branch name
+   * around it, or null if no option matches.
+   */
   readonly chosen: (value: Json) => ChosenOption | null;
   /** Returns the JSON that represents `value` as the option at `index`. */
   readonly written: (index: number, value: Json) => Json;
 };
 export type ChosenOption = { readonly index: number; readonly value: Json };
 
-/** Whether the type has nested fields and therefore needs a wide layout. */
+/**
+ * Whether the input for this type needs a wide layout. That is the case if the type contains a record or is deeply
+ * nested.
+ */
 export function needsWideLayout(type: FormType, depth = 0): boolean {
   if (type.kind === 'record' || depth > broadDepthMax) return true;
   if (type.kind === 'list' || type.kind === 'map') return needsWideLayout(type.items(), depth + 1);
   return type.kind === 'choice' && type.options().some((option) => needsWideLayout(option, depth + 1));
 }
 
-/** Bounds the recursion, since list types can nest indefinitely. */
+/** The depth at which `needsWideLayout` stops, because a list type can contain itself. */
 const broadDepthMax = 3;
 
 /**
- * Returns the initial value for a type, such as an empty string or list. A record starts with only its required
- * containers and constants.
+ * Returns the value that an empty form starts with, such as an empty string or list. A record starts with those
+ * required fields that need no input, such as lists and nested records.
  */
 export function initialFormValue(type: FormType, depth = 0): Json {
   switch (type.kind) {
@@ -94,24 +103,28 @@ export function initialFormValue(type: FormType, depth = 0): Json {
   }
 }
 
-/** Bounds the recursion for a type that requires itself. */
+/** The depth at which `initialFormValue` stops, because a record can have a required field of its own type. */
 const blankDepthMax = 5;
 
 /**
- * Whether the form needs no input for the type itself, because the type is a record, list, map or single-valued enum.
+ * Whether a value of this type can be created without user input. A record, list or map can start empty, and an enum
+ * with one symbol has only one value.
  */
 function needsNoInput(type: FormType): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';
 }
 
-/** Returns the field's value under its name or alias, or undefined if it is omitted. */
+/**
+ * Returns the value of a field in a JSON object, looking it up by name and then by alias. Returns undefined if the
+ * field is omitted.
+ */
 export function findFieldValue(value: Json | undefined, { name, alias }: FormField): Json | undefined {
   if (!isObject(value)) return undefined;
   return value.has(name) || alias === undefined ? value.get(name) : value.get(alias);
 }
 
-/** Returns the members that are not in the schema. */
+/** Returns the members of a JSON object that are not fields of the schema. */
 export function findUnknownMembers(
   value: JsonObject,
   fields: readonly FormField[],
@@ -120,7 +133,8 @@ export function findUnknownMembers(
 }
 
 /**
- * Sets a field, inserting it in schema order and clearing the rest of its oneof. An undefined `next` removes the field.
+ * Returns a copy of the object `value` with `field` set to `next`, or removed if `next` is undefined. A new field is
+ * inserted in schema order. Setting a field of a oneof removes the other fields of that oneof.
  */
 export function withFieldValue(
   value: Json | undefined,
@@ -146,7 +160,10 @@ export function withFieldValue(
   return new Map(kept.toSpliced(previousIndex + 1, 0, [field.name, next]));
 }
 
-/** Whether a possibly incomplete value could belong to this type. */
+/**
+ * Whether a value could belong to this type. The check is loose, because the user may not have finished entering the
+ * value.
+ */
 export function mayMatchType(type: FormType, value: Json): boolean {
   switch (type.kind) {
     case 'record':
@@ -178,7 +195,7 @@ export function mayMatchType(type: FormType, value: Json): boolean {
   }
 }
 
-/** Parses the input of a number field. Invalid input stays a string, so that the writer's error can quote it. */
+/** Parses the text of a number field. Invalid text stays a string, so that the encoder can quote it in its error. */
 export function parseNumberInput(text: string): Json {
   return /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(text.trim()) ? new JsonNumber(text.trim()) : text;
 }

@@ -5,17 +5,19 @@ import { isArray, isObject, printJson, type Json, type JsonObject } from '../../
 import { mergeSchemas, resolveReference } from '../json/json-parts.ts';
 import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
-/** Bounds the recursion for a schema that references itself directly. */
+/**
+ * The maximum depth of nested references and alternatives. It stops the recursion in a schema that refers to itself.
+ */
 const stepsMax = 20;
 /**
- * The maximum number of alternatives built for one subschema, because nested alternatives multiply. A subschema with
- * more alternatives is edited as JSON.
+ * The maximum number of `oneOf` and `anyOf` alternatives built for one subschema, since nesting multiplies their
+ * number. Further alternatives are edited as plain JSON.
  */
 const optionsMax = 2000;
 
 /**
- * Tracks the work spent on one subschema. `steps` is the depth of nested choices, and `options` counts all alternatives
- * built so far.
+ * The work spent on one subschema so far. `steps` is the depth of nested alternatives, and `options` counts all
+ * alternatives built.
  */
 type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
@@ -77,7 +79,7 @@ function resolved(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): 
     ...(typeof reference === 'string' ? [resolveReference(root, reference)] : []),
     ...(isArray(all) ? all : []),
   ];
-  // The schema's own keywords override those of its parts.
+  // Merge the schema's own keywords last, so that they take precedence over those from `$ref` and `allOf`.
   const resolvedParts = parts.map((part) => resolved(part, root, steps + 1, seen));
   const ownKeywords = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
   return [...resolvedParts, new Map(ownKeywords)].reduce<JsonObject>(mergeSchemas, new Map());
@@ -134,7 +136,7 @@ function objectForm(schema: JsonObject, root: Json): FormType {
 
 function itemsOf(schema: JsonObject): Json {
   const items = schema.get('items') ?? true;
-  // Each position of a tuple has its own type, so allow any JSON.
+  // The form does not support tuples, whose items each have their own type. Accept any JSON for those items.
   return isArray(items) || schema.has('prefixItems') ? true : items;
 }
 

@@ -58,7 +58,7 @@ test('lists an Avro record’s fields with their type labels, docs and defaults'
   expect(printJson(initialFormValue(form))).toBe('{"address":{},"tags":[]}');
 });
 
-test('inserts members in schema order and preserves all digits', () => {
+test('inserts a new field in schema order and keeps all digits of the other values', () => {
   const form = buildFormForSchema(avro, null);
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
   const value = withFieldValue(parseJson(text), fieldsOf(form), field(form, 'note'), '');
@@ -76,14 +76,15 @@ test('writes the union branch that the user chose', () => {
   const note = choice(buildFormForSchema(avro, null), 'note');
   expect([note.chosen(null)?.index, note.chosen('')?.index]).toEqual([0, 1]);
   expect(ref.written(0, '12')).toBe('12');
-  // Text entered for the int branch must stay in that branch and fail, instead of being written as a string.
+  // Invalid text for the int branch must stay in that branch, so that encoding fails. It must not move to the string
+  // branch.
   const mistyped = ref.written(1, '12a');
   expect(printJson(mistyped)).toBe('{"int":"12a"}');
   expect(ref.chosen(mistyped)).toMatchObject({ index: 1, value: '12a' });
   expect(ref.chosen(new Map())).toMatchObject({ index: 2 });
 });
 
-test('keeps only one field of a oneof, and accepts a field’s proto and JSON names', () => {
+test('setting a oneof field clears the other one, and a field is found by its proto name or JSON name', () => {
   const schema: WriterSchema = {
     kind: 'PROTOBUF',
     text: `syntax = "proto3"; import "google/protobuf/timestamp.proto";
@@ -141,14 +142,14 @@ test('supports JSON Schema references, alternatives and additional properties', 
   expect(by.chosen(blank ?? null)).toMatchObject({ index: 1 });
 });
 
-test('terminates on self-referencing schemas', () => {
+test('builds a form for a self-referencing schema without endless recursion', () => {
   const endless = '{"anyOf":[{"$ref":"#"},{"type":"null"}]}';
   expect(buildFormForSchema({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
   const needsItself = '{"type":"record","name":"A","fields":[{"name":"a","type":"A"}]}';
   expect(isObject(initialFormValue(buildFormForSchema({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
 });
 
-test('the writer accepts a blank form once its required fields are filled in', () => {
+test("the Avro encoder accepts a form's initial value once the required fields are filled in", () => {
   const form = buildFormForSchema(avro, null);
   let value: Json = initialFormValue(form);
   const typed: readonly (readonly [string, Json])[] = [

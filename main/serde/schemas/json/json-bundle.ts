@@ -1,6 +1,5 @@
-// Rewrites a JSON Schema and the schemas it refers to as one document in which every `$ref` is a pointer into `$defs`.
-// The validator, the form and the generator therefore need not resolve base URIs, and cannot resolve them differently.
-// Pure.
+// Bundles a JSON Schema and the schemas that it refers to into one document. Each resolved `$ref` becomes `#` or a
+// pointer into `$defs`. Code that uses the bundle therefore does not have to resolve URIs. Pure.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
@@ -12,23 +11,26 @@ const schemaKeywords: ReadonlySet<string> = new Set([
   ...['items', 'prefixItems', 'additionalItems', 'unevaluatedItems', 'contains'],
   ...['additionalProperties', 'unevaluatedProperties', 'propertyNames'],
 ]);
-/** Keywords whose value has a schema for each name. */
+/** Keywords whose value is an object that maps names to schemas. */
 const mapKeywords: ReadonlySet<string> = new Set([
   'properties',
   'patternProperties',
   'dependencies',
   'dependentSchemas',
 ]);
-/** Keywords that only identify a schema as the target of references. */
+/** Keywords that exist only to make a schema referable. They are not copied, because the bundle has its own `$defs`. */
 const addressKeywords: ReadonlySet<string> = new Set([
   ...['$id', 'id', '$anchor', '$dynamicAnchor', '$recursiveAnchor', '$defs', 'definitions'],
 ]);
-/** Dynamic references are resolved like `$ref`: an extending schema does not redirect them. */
+/**
+ * Keywords that refer to another schema. `$recursiveRef` and `$dynamicRef` are treated as a plain `$ref`, without
+ * dynamic scope.
+ */
 const referenceKeywords: ReadonlySet<string> = new Set(['$ref', '$recursiveRef', '$dynamicRef']);
 
 /**
- * Bundles a schema and its references into one document. An unresolvable `$ref` is left in place, so that validation
- * fails only for the values that reach it.
+ * Bundles a schema and its references into one document. A `$ref` that cannot be resolved is left unchanged. It causes
+ * an error only when a value is validated against it.
  */
 export function bundleJsonSchema(document: Json, references: readonly JsonReference[]): Json {
   return new Bundler(new JsonSchemaRefResolver(document, references)).bundle();
@@ -47,15 +49,15 @@ class Bundler {
     const { root } = this.#documents;
     const main = this.#copy(root.json, root, root);
     const definitions = new Map<string, Json>();
-    // Copying a target can add further targets, which the iterator then visits.
+    // Copying a referenced schema can add entries to `#targets`. This loop visits the new entries too.
     for (const { name, location } of this.#targets.values())
       definitions.set(name, this.#copy(location.json, location, location));
     return isObject(main) && definitions.size > 0 ? new Map([...main, ['$defs', definitions]]) : main;
   }
 
   /**
-   * Copies a schema, rewriting its references to point into `$defs`. `outer` is the location of the enclosing schema,
-   * and `start` is the location at which copying began.
+   * Copies a subschema and rewrites its references to point into the bundle. `outer` is the location of its parent.
+   * `start` is the location of the main or referenced schema that is being copied.
    */
   #copy(json: Json, outer: JsonLocation, start: JsonLocation): Json {
     if (isArray(json)) return json.map((each) => this.#copy(each, outer, start));
@@ -66,8 +68,8 @@ class Bundler {
     const copy = new Map<string, Json>();
     for (const [keyword, value] of json) {
       if (referenceKeywords.has(keyword) && typeof value === 'string') {
-        // Fall back to resolving against `start`, because many schemas give each subschema an `$id` but still mean the
-        // whole file by "#".
+        // If the reference does not resolve against the nearest `$id`, try `start`. Many schemas give each subschema an
+        // `$id` but still use "#" to mean the whole file.
         copy.set('$ref', this.#pointer(value, location) ?? this.#pointer(value, start) ?? value);
       } else if (schemaKeywords.has(keyword)) copy.set(keyword, this.#copy(value, location, start));
       else if (mapKeywords.has(keyword) && isObject(value)) copy.set(keyword, copyAll(value));
@@ -95,8 +97,8 @@ class Bundler {
 }
 
 /**
- * Whether a keyword holds a custom object, such as OpenAPI's `components`. The validator would index such an object as
- * a schema and fail on the ids inside.
+ * Whether a keyword holds a non-standard object, such as OpenAPI's `components`. The bundle omits such objects, because
+ * the validator library would treat them as schemas and fail on the ids inside.
  */
 function isCustomObject(keyword: string, value: Json): boolean {
   return isObject(value) && !['const', 'default', 'dependentRequired'].includes(keyword);

@@ -29,7 +29,7 @@ test.each([
   ['{"id":1,"owner":{"name":5}}', 'owner.name: "string" is needed, not "number"'],
   ['{"id":1,"owner":5}', 'owner: it fits none of the alternatives'],
   ['{"id":1,"mail":"x"}', 'mail: String does not match format "email"'],
-])('rejects %s: %s', (json, message) => {
+])('rejects the value %s with the error: %s', (json, message) => {
   expect(() => createJsonSchemaValidator(JSON.stringify(schema))(parseJson(json))).toThrow(message);
 });
 

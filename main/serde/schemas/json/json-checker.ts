@@ -8,8 +8,8 @@ import { ValueProblem, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
 /**
- * Compiles a JSON Schema into a function that throws ValueProblem for an invalid value. Throws InvalidSchema if the
- * schema itself is invalid.
+ * Compiles a JSON Schema into a function that throws ValueProblem for an invalid value. An invalid schema causes
+ * InvalidSchema, either here or when the function is called.
  */
 export function createJsonSchemaValidator(text: string): (value: Json) => void {
   const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
@@ -48,7 +48,10 @@ const wrappers = new Set([
   ...['additionalProperties', 'unevaluatedProperties', 'additionalItems', 'unevaluatedItems', 'if', 'then', 'else'],
 ]);
 
-/** Picks the first error that names a cause. For `anyOf` and `oneOf`, prefers an error at a deeper path. */
+/**
+ * Picks the validation error to show: the first one that is not just a summary of nested errors. If that error comes
+ * from `anyOf` or `oneOf`, an error in a nested value is preferred.
+ */
 function mostSpecificError(errors: readonly OutputUnit[]): OutputUnit | undefined {
   const first = errors.find(({ keyword }) => !wrappers.has(keyword));
   if (first?.keyword !== 'anyOf' && first?.keyword !== 'oneOf') return first ?? errors[0];

@@ -17,11 +17,9 @@ const depthMax = 100;
 
 export class JsonSchemaRefResolver {
   readonly root: JsonLocation;
-  /** Keyed by URI, which includes a fragment only for anchors. */
+  /** The location of each schema by URI. The URI of an anchor includes a fragment. */
   readonly #locations = new Map<string, JsonLocation>();
-  /**
-   * The referenced schemas by reference name. A name can be used in every document, whatever the document's base URI.
-   */
+  /** The referenced schemas by the name that they were registered under. A `$ref` in any document can use this name. */
   readonly #named = new Map<string, JsonLocation>();
 
   constructor(document: Json, references: readonly JsonReference[]) {
@@ -85,8 +83,8 @@ export class JsonSchemaRefResolver {
 }
 
 /**
- * Returns the location of a subschema. A subschema with its own `$id` counts as a separate document, and that id is the
- * base URI of its references.
+ * Returns the location of a subschema within `outer`. A subschema with its own `$id` counts as a separate document, and
+ * its references resolve against that id.
  */
 export function locateSubschema(outer: JsonLocation, json: Json): JsonLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
@@ -111,7 +109,9 @@ function follow(from: JsonLocation, pointer: string): JsonLocation | null {
   return { ...from, json };
 }
 
-/** `definitions` and `$defs` are interchangeable in pointers. */
+/**
+ * If a pointer starts with `definitions` and the schema has only `$defs`, or the reverse, the other keyword is used.
+ */
 const otherName: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
 
 function decoded(fragment: string): string {

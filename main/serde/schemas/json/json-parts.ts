@@ -12,7 +12,10 @@ export function resolveReference(root: Json, reference: string): Json {
   return (isObject(definitions) ? definitions.get(reference.replace('#/$defs/', '')) : undefined) ?? true;
 }
 
-/** Combines `properties` and `required`. For other keywords, the second schema wins. */
+/**
+ * Merges two JSON Schemas. Their `properties` and `required` are combined. For any other keyword, the second schema
+ * wins.
+ */
 export function mergeSchemas(first: JsonObject, second: JsonObject): JsonObject {
   const merged = new Map([...first, ...second]);
   const [a, b] = [first.get('properties'), second.get('properties')];
@@ -22,7 +25,7 @@ export function mergeSchemas(first: JsonObject, second: JsonObject): JsonObject 
   return merged;
 }
 
-/** A property that both schemas describe must satisfy both. */
+/** Merges two `properties` objects. A property that appears in both must satisfy both of its schemas. */
 function mergedProperties(first: JsonObject, second: JsonObject): JsonObject {
   const all = new Map(first);
   for (const [name, schema] of second) {

@@ -1,5 +1,5 @@
-// The messages in which Confluent's Protobuf converter writes decimals, dates and times of day. They are displayed and
-// entered as text, like Avro's logical types. Pure.
+// The Protobuf message types that Confluent's Kafka Connect converter uses for decimals, dates and times of day.
+// Highwater displays and accepts their values as text, such as "19.99". Pure.
 
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { hexText } from '../byte-reader.ts';
@@ -16,8 +16,8 @@ export type ConnectType = {
   /** A description of the text format in which a value is entered. */
   readonly words: string;
   /**
-   * Converts the message's fields to a decimal or a time. Returns null if they have no text form, such as a date
-   * without a year.
+   * Converts the message's fields to a decimal, date or time. Returns null if the fields are not a complete, valid
+   * value, such as a date without a year.
    */
   readonly read: (fields: DecodedObject) => DecimalValue | TimeValue | null;
   /** Converts text to the message's fields. Returns null if the text is invalid. */
@@ -91,8 +91,8 @@ const byName: ReadonlyMap<string, ConnectType> = new Map([
 ]);
 
 /**
- * Returns the converter for a decimal, date or time message. Returns null unless the message has both the name and the
- * fields of such a type.
+ * Returns the text converter for a decimal, date or time message type, or null for any other type. Both the type's name
+ * and its field names must match.
  */
 export function connectTypeOfMessage({ fullName, fields }: MessageType): ConnectType | null {
   const found = byName.get(fullName);

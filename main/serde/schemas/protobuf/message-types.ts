@@ -60,7 +60,7 @@ export type MessageField = {
   /** The key type if the field is a map. `type` is then the value type. */
   readonly mapKey: ScalarName | null;
   readonly isRepeated: boolean;
-  /** Groups are delimited by start and end tags instead of a length. */
+  /** Whether the field is encoded as a group, between start and end tags instead of with a length. */
   readonly isGroup: boolean;
   readonly isPacked: boolean;
   readonly isRequired: boolean;
@@ -70,17 +70,20 @@ export type MessageField = {
 };
 
 export class MessageTypes {
-  /** The full names of all message types, except the entry types that protoc generates for maps. */
+  /**
+   * The full names of the message types declared in the schema text. The entry types that protoc generates for maps are
+   * left out.
+   */
   readonly names: readonly string[];
   /** The top-level messages of the main file, in declaration order. */
   readonly #roots: readonly QualifiedMessage[];
   readonly #names: ProtoNameResolver;
   readonly #files: readonly ProtoFile[];
-  /** Keyed by the message's full name. */
+  /** The file that declares each message type, by the type's full name. */
   readonly #fileOf: ReadonlyMap<string, ProtoFile>;
   readonly #messages = new Map<string, MessageType>();
   readonly #enums = new Map<string, EnumType>();
-  /** Keyed by the full name of the extended message. */
+  /** The extension fields of each message type, by the type's full name. */
   readonly #extensions = new Map<string, Declared[]>();
   /**
    * The messages whose fields are not resolved yet. A work list is used because recursion would overflow the stack on a
@@ -130,19 +133,22 @@ export class MessageTypes {
     return this.#message(found);
   }
 
-  /** Returns the message type with this full name, or null if the schema has none. */
+  /** Returns the message type with this full name, or null if it is neither in the schema nor a well-known type. */
   known(fullName: string): MessageType | null {
     return this.#names.find(`.${fullName}`, '')?.kind === 'message' ? this.#message(fullName) : null;
   }
 
-  /** Resolves message indexes: the first selects a top-level message, and each further one a nested message. */
+  /**
+   * Returns the full name of the type that Confluent's message indexes select, or null if there is none. The first
+   * index selects a top-level message, and each further index a nested message.
+   */
   nameAt([first = 0, ...rest]: readonly number[]): string | null {
     let found = this.#roots[first];
     for (const messageIndex of rest) found = found && nestedOf(found)[messageIndex];
     return found?.fullName ?? null;
   }
 
-  /** Returns the message indexes, or null if the message is not in the main file. */
+  /** Returns Confluent's message indexes for a message type, or null if the type is not in the main file. */
   messageIndexesOf(fullName: string): readonly number[] | null {
     let messages = this.#roots;
     const messageIndexes: number[] = [];
@@ -159,8 +165,8 @@ export class MessageTypes {
   }
 
   /**
-   * Whether the name is that of a generated map entry type. Such types are missing from `names`, but a record's message
-   * indexes or a saved schema can still refer to one.
+   * Whether this is an entry type that protoc generated for a map field. `names` omits these types, but a record's
+   * message indexes can still select one.
    */
   #isEntryType(fullName: string): boolean {
     const type = this.#names.find(`.${fullName}`, '')?.type;
@@ -177,7 +183,8 @@ export class MessageTypes {
       for (const { name, fields } of extensions) {
         const extended = this.#names.find(name, scope)?.fullName;
         if (extended === undefined) continue;
-        // An extension whose type was not pasted is shown as an unknown field. The message remains usable.
+        // Skip an extension field whose type is not in the schema text. The message can still be decoded, and shows it
+        // as an unknown field.
         const usable = fields.filter(({ type }) => scalarTypes.has(type) || this.#names.find(type, scope) !== null);
         const declared = usable.map((field) => ({ field, scope, features, oneof: null, isGroup: false }));
         this.#extensions.set(extended, [...(this.#extensions.get(extended) ?? []), ...declared]);
@@ -185,7 +192,7 @@ export class MessageTypes {
     }
   }
 
-  /** Returns a message type with all the types that it uses resolved. */
+  /** Returns a message type, after resolving its fields and those of every type that it uses. */
   #message(fullName: string): MessageType {
     const message = this.#declare(fullName);
     for (let next = this.#unresolved.pop(); next !== undefined; next = this.#unresolved.pop()) {
@@ -205,8 +212,8 @@ export class MessageTypes {
   }
 
   /**
-   * Returns the fields of a message type. The list is empty for the types of descriptor.proto, which are known only by
-   * name, so their fields are displayed by number.
+   * Returns the fields of a message type. The list is empty for a well-known type whose definition is not included in
+   * Highwater, such as those of descriptor.proto.
    */
   #fieldsOf(scope: string): readonly MessageField[] {
     const type = this.#names.find(`.${scope}`, '')?.type;
@@ -221,7 +228,8 @@ export class MessageTypes {
     const fields = declared.map((each) => this.#field(each));
     for (const extension of this.#extensions.get(scope) ?? []) {
       const field = this.#field(extension);
-      // Protobuf's JSON mapping writes an extension as [full.name]. The short name is used where it is unambiguous.
+      // In Protobuf's JSON mapping, an extension field is named [full.name]. Display its short name instead, unless
+      // another field has that name.
       const jsonName = `[${qualifyName(extension.scope, field.name)}]`;
       const name = fields.some((other) => other.name === field.name) ? jsonName : field.name;
       fields.push({ ...field, name, jsonName, hasPresence: true });
@@ -237,8 +245,8 @@ export class MessageTypes {
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
-    // The label `optional` implies presence tracking only in proto3, because the compiled descriptor of an edition
-    // gives that label to every singular field.
+    // The label `optional` turns on presence tracking only in proto3. Elsewhere the `field_presence` feature decides,
+    // because compiled descriptors of editions label every singular field `optional`.
     const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,
@@ -268,7 +276,10 @@ export class MessageTypes {
     return known;
   }
 
-  /** Picks the pasted file whose messages no other file uses. Message indexes refer only to that file. */
+  /**
+   * Picks the main file among several: the last one whose messages no other file uses. Confluent's message indexes
+   * refer to the main file.
+   */
   #mainFile(): ProtoFile | null {
     const files = this.#files.filter((file) => rootsOf(file).length > 0);
     const used = new Set<ProtoFile>();
@@ -319,14 +330,14 @@ function withNested(message: QualifiedMessage): readonly QualifiedMessage[] {
 }
 
 /**
- * Returns the full names of the messages, except for generated map entry types. Those occupy a message index, but are
- * not meant to be written on their own.
+ * Returns the full names of the messages, except for the entry types that protoc generates for maps. An entry type is
+ * never meant to be a record's value.
  */
 function declaredNames(messages: readonly QualifiedMessage[]): readonly string[] {
   return messages.filter(({ message }) => !isMapEntry(message)).map(({ fullName }) => fullName);
 }
 
-/** Lists a message with its nested messages and those that its groups define. */
+/** Lists a message and all message types nested in it, including those declared as proto2 groups. */
 function withGroups(outer: QualifiedMessage): readonly QualifiedMessage[] {
   const nested = [...nestedOf(outer), ...qualifyMessages(groupsToMessages(outer.message), outer.fullName)];
   return [outer, ...nested.flatMap(withGroups)];

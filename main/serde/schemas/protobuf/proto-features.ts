@@ -1,5 +1,5 @@
-// Resolves the features that decide how a field is encoded. An edition sets them with options, and proto2 and proto3
-// are fixed sets of them. Pure.
+// Resolves the Protobuf features that determine how a field is encoded, such as field presence. A file with an edition
+// sets them through options. In proto2 and proto3 they have fixed values. Pure.
 
 import { optionText, type ProtoFile, type ProtoOption } from './proto-file.ts';
 
@@ -19,8 +19,8 @@ export function resolveFileFeatures({ syntax, options }: ProtoFile): ProtoEditio
 }
 
 /**
- * Applies the feature options of a file or field to the inherited features. The options are applied whatever the file's
- * `syntax`, because a registry that receives a compiled descriptor drops the edition but keeps the features.
+ * Overrides the inherited features with the feature options of a file or field. This is done even in files without an
+ * edition, because a registry drops the edition from a compiled descriptor but keeps its feature options.
  */
 export function applyFeatureOptions(
   inherited: ProtoEditionFeatures,
