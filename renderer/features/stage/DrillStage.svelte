@@ -15,7 +15,7 @@
   const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
   const stage = $derived.by(() => {
     const state = live.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
-    // While the run is preparing or finishing, use its own status text as the caption.
+    // While the drill is preparing or finishing, show its status text as the diagram's caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
 </script>

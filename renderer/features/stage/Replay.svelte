@@ -1,5 +1,6 @@
 <!--
-  Replays a finished run on the stage (the animated cluster diagram), with play, pause, slow motion and event stepping.
+  Replays a finished drill on the stage (the animated cluster diagram). The user can play, pause, slow down and step
+  from event to event.
 -->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
@@ -19,9 +20,9 @@
   type Props = {
     run: ReplayRecord;
     atMs: number;
-    /** Called when the user moves the position, and a few times per second during playback. */
+    /** Called when the user seeks, and a few times per second during playback. */
     onseek: (atMs: number) => void;
-    /** More controls, shown at the end of the bar. */
+    /** Additional controls, shown at the end of the playback bar. */
     children?: Snippet;
   };
   const { run, atMs, onseek, children }: Props = $props();
@@ -32,8 +33,8 @@
     { value: '1', label: '1×' },
   ] as const;
   /**
-   * The minimum interval between `onseek` calls during playback. The parent stores the position in the URL, and
-   * browsers limit how often the URL may change.
+   * The minimum interval between `onseek` calls during playback. A parent may store the position in the URL, and
+   * browsers limit how often the URL can change.
    */
   const reportEveryMs = 250;
   /**
@@ -70,7 +71,7 @@
     seek(stop ?? (direction > 0 ? run.elapsedMs : 0));
   }
 
-  // Pause if something else, such as a click on the timeline, moves the position.
+  // Pause playback if the parent changes the position, for example after a click on the timeline.
   $effect(() => {
     if (atMs !== reportedMs) playheadMs = null;
   });

@@ -1,4 +1,7 @@
-<!-- The replay in an HTML report, which has no router to keep its position. -->
+<!--
+  Embeds a drill's replay in an exported HTML report. The report has no router, so the playback position is kept in
+  local state.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ReplayRecord } from '../../../main/contract/drill-views.ts';

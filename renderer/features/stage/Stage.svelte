@@ -18,9 +18,9 @@
     stage: StageState;
     /** The picture's preferred height. If undefined, the stage fills its flex container. */
     height?: number;
-    /** The time of a replay. If undefined, the stage is live. */
+    /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
     clockMs?: number;
-    /** Stops the traffic animation of a live stage while its data is paused or stale. */
+    /** Stops the traffic animation, for use while the live data is paused or stale. */
     isStill?: boolean;
     onbroker?: (brokerId: number, anchor: HTMLElement) => void;
     onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
@@ -35,9 +35,8 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // The last state that was drawn. A hidden live stage reuses it instead of reading `props.stage`, and since props are
-  // lazy, the state is then not computed at all. A replay always reads the prop: it changes only when the user seeks,
-  // and its text must stay current for screen readers.
+  // The last state that was drawn. While a live diagram is off screen, it reuses this state. Props are lazy, so not
+  // reading `props.stage` saves computing it. A replay is always updated, because screen readers need its current text.
   let last: StageState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
@@ -160,8 +159,8 @@
     min-height: 0;
   }
   /*
-   * Anchor the notices above the legend. A stage that scrolls with its page sets no anchor, because the notices would
-   * scroll with it.
+   * Keep toast notices above the legend. This applies only if the diagram fills the screen. On a scrolling page, the
+   * notices would scroll away with the legend.
    */
   .fills > :global(.legend) {
     anchor-name: --below-notices;

@@ -1,4 +1,4 @@
-<!-- A broker on the stage: its status, its session timer, and a strip for each displayed replica. -->
+<!-- A broker's card in the cluster diagram: its status, its session timer, and the log of each displayed replica. -->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';

@@ -1,4 +1,4 @@
-<!-- A producer or a consumer group on the stage: its rate, and its backlog or lag as a bar. -->
+<!-- A producer's or consumer group's card in the cluster diagram: its rate, and its backlog or lag as a bar. -->
 <script lang="ts">
   import { formatCompactNumber, formatCount, formatDuration, formatRate } from '../../text/format.ts';
   import type { Box } from './stage-layout.ts';
@@ -6,7 +6,7 @@
 
   const { client, box }: { client: StageProducer | StageGroup; box: Box } = $props();
 
-  /** A queue of this many records fills half of the bar. */
+  /** A backlog or lag of this many records fills half of the bar. */
   const halfFull = 300;
   const producer = $derived('backlog' in client ? client : null);
   const queued = $derived('backlog' in client ? client.backlog : client.lag);

@@ -1,6 +1,6 @@
 <!--
-  Selects the topic that the stage shows. For a topic with many partitions, it also selects the partitions whose
-  replica logs are drawn.
+  Selects the topic that the cluster diagram shows. For a topic with many partitions, it also selects the partitions
+  whose replica logs are drawn.
 -->
 <script lang="ts">
   import { formatCount } from '../../text/format.ts';
@@ -16,7 +16,8 @@
   const { topics, topic, partitionCount, first, onchange }: Props = $props();
 
   const pages = $derived(Array.from({ length: Math.ceil(partitionCount / stripsMax) }, (_, page) => page * stripsMax));
-  // A cluster can have thousands of topics and partitions, so the options are created only when they are needed.
+  // True once the user has hovered over or focused a select. Long option lists are rendered only then, because a
+  // cluster can have thousands of topics and partitions.
   let isNear = $state(false);
   const approach = { onpointerenter: () => (isNear = true), onfocus: () => (isNear = true) };
   const eagerMax = 50;

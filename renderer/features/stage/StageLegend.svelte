@@ -1,4 +1,4 @@
-<!-- The legend for the replica logs on the stage, and a switch between the diagram and its text version. -->
+<!-- The legend for the replica logs in the cluster diagram, and a switch between the diagram and its text version. -->
 <script lang="ts">
   import { externalLimits } from './stage-text.ts';
 

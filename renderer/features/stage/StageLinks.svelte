@@ -1,4 +1,7 @@
-<!-- The links of the stage. Dots travel along a link only while it carries records, and are denser at higher rates. -->
+<!--
+  Draws the network links of the cluster diagram. Dots travel along a link while it carries records, and are denser at
+  higher rates.
+-->
 <script lang="ts">
   import { shapeLink, type StageLayout } from './stage-layout.ts';
   import type { StageLink } from './stage-state.ts';
@@ -7,7 +10,9 @@
   type Props = {
     links: readonly StageLink[];
     layout: StageLayout;
-    /** The replay's time, which positions the dots. If undefined, they move in real time. */
+    /**
+     * The playback time of a replay, which determines the dots' positions. If undefined, the dots move in real time.
+     */
     clockMs: number | undefined;
     onopen: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
   };
@@ -60,7 +65,7 @@
     </g>
   {/each}
 </svg>
-<!-- The dots have their own layer, so that a frame repaints nothing else. -->
+<!-- The dots are drawn on their own layer, so that animating them does not repaint the rest of the diagram. -->
 <svg class="dots" class:live={travelled === null} class:crowded={isCrowded} aria-hidden="true">
   {#each shaped as { link, shape } (link.key)}
     {#each [link.toBroker, link.fromBroker] as rate, back (back)}

@@ -1,4 +1,4 @@
-// Writes the stage's caption: what happened last, and why it matters for the topic in focus.
+// Writes the caption above the cluster diagram: what happened last, and what that means for the displayed topic.
 
 import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
@@ -21,15 +21,15 @@ const momentShownMs = 12_000;
 /** The caption mentions a producer that has had no acknowledgement for this long. */
 const blockedFromMs = 1000;
 
-/** The stage without its caption, and with all partitions of the topic. */
+/** The diagram's state before the caption and links are added. It still has all partitions of the topic. */
 type Scene = Omit<StageState, 'caption' | 'links'>;
 
 export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
-  // While the workload's writes are blocked, ignore its earlier recovery events. They are outdated and would replace
-  // the event that caused the block.
+  // While writes are blocked, ignore the workload's `client.recovered` events. Otherwise the caption could say that
+  // writes have resumed.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findReplayMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
     -1,
@@ -117,8 +117,8 @@ function describeMoment(moment: ReplayMoment, input: StageInput, scene: Scene): 
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // Pass an empty second topic name, which has no drill prefix. This makes the narrator describe all groups instead of
-  // only a drill's groups.
+  // If all topics passed to the narrator start with `drill-`, it ignores groups without that prefix. The empty topic
+  // name turns that filter off.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
@@ -141,7 +141,10 @@ function describeDown({ brokers }: Scene): string {
   return down.length === 0 ? '' : `${capitalize(brokersText(down))} ${down.length === 1 ? 'is' : 'are'} down.`;
 }
 
-/** Returns the active controller just before an event. Later samples no longer name a controller that was killed. */
+/**
+ * Returns the controller that was active just before an event. The current state cannot be used, because the event may
+ * have killed that controller.
+ */
 function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): number | null {
   const nowMs = monotonicMs - 1;
   const ageMs = input.cluster.facts.monotonicMs - nowMs;
@@ -173,7 +176,7 @@ function describeProcess(entry: JournalEntry, formerControllerId: number | null,
   return caption('lost', `${who}${role} ${what}.`, describeWait(scene) || fallback);
 }
 
-/** Describes what the cluster is waiting for, or returns '' if it has a controller and all leaders respond. */
+/** Describes what the cluster is waiting for, such as a new leader or controller. Returns '' if it is not waiting. */
 function describeWait({ topic, brokers, partitions, controllerId, isExternal }: Scene): string {
   const silent = brokers.filter((broker) => !isServing(broker)).map(({ id }) => id);
   const stuck = partitions.filter(({ leader }) => silent.includes(leader));

@@ -1,13 +1,13 @@
-// Brings a sample of the cluster up to date with the journal. Samples arrive about every 100 ms and a failover takes a
-// few milliseconds, so only the journal has the order of its steps.
+// Applies recent journal events to the sampled cluster state. Samples arrive about every 100 ms, but a failover takes
+// only a few milliseconds, so only the journal shows the order of its steps.
 
 import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../../../main/contract/views.ts';
 import type { StageInput } from './stage-state.ts';
 
 /**
- * How long a journal event takes precedence over the sampled cluster state. After this time, the sample already
- * includes the change. The sample must then take precedence, because a killed broker may never have reported the event
- * that superseded this one.
+ * A journal event overrides the sampled state only if it is at most this much older than the sample. Older events are
+ * already part of the sample. They may also be outdated, because a killed broker may never report the event that
+ * followed.
  */
 const reportDelayMsMax = 2000;
 
@@ -19,10 +19,7 @@ export type PartitionHistory = {
   /** The latest leader epoch that each replica has applied. */
   readonly appliedEpochs: Map<number, number>;
   readonly truncations: Map<number, Truncation>;
-  /**
-   * Each replica's first truncation after the displayed time. It is empty in a live view, because only a replay knows
-   * future events.
-   */
+  /** Each replica's next truncation after the displayed time. This is known only in a replay. */
   readonly nextTruncations: Map<number, Truncation>;
   election: { readonly atMs: number; readonly previousLeader: number } | null;
   leadership: Pick<PartitionView, 'leader' | 'leaderEpoch'> | null;
@@ -40,7 +37,7 @@ export type ControllerElection = {
 export type JournalFacts = {
   readonly processes: Map<number, BrokerView['process']>;
   readonly fenced: Map<number, boolean>;
-  /** When each broker was last killed or frozen. */
+  /** For each broker that is killed, crashed, frozen or without power, the time at which it stopped responding. */
   readonly silentSinceMs: Map<number, number>;
   readonly startedMs: Map<number, number>;
   /** When each voter that has no leader last requested pre-votes. */
@@ -78,8 +75,7 @@ export function extractJournalFacts({ cluster, events, nowMs, topic }: StageInpu
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
     if (isRecent) applySupervisorEvent(facts, event);
-    // A starting broker counts as running once it has registered, or once a sample taken after its start reports it as
-    // running.
+    // Mark a starting broker as running once it has registered, or once a newer sample shows it as running.
     if (entry.kind === 'broker.registered' && isRecent && facts.processes.get(entry.brokerId) === 'starting')
       facts.processes.set(entry.brokerId, 'running');
     if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {

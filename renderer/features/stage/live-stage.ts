@@ -1,4 +1,4 @@
-// Feeds the stage from a running cluster, with or without a drill.
+// Computes the state of the cluster diagram for a running cluster, with or without a drill.
 
 import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
@@ -7,7 +7,7 @@ import { buildStage } from './build-stage.ts';
 import { commitWindowMs, findClusterClients, findDrillClients, toStageClientEvents } from './stage-clients.ts';
 import type { StageInput, StageState } from './stage-state.ts';
 
-/** The minimum time between two samples that are kept for rates. */
+/** The minimum interval between the cluster samples that are kept for computing rates. */
 const keptEveryMs = 200;
 
 export type LiveStageOptions = Pick<StageInput, 'topic' | 'first'> & {
@@ -50,7 +50,7 @@ export class LiveStage {
   }
 }
 
-/** Returns the topic to show unless the user chooses one: the workload's, or else the user topic with the most traffic. */
+/** Returns the topic to show by default: the running workload's topic, or else the busiest non-internal topic. */
 export function defaultTopic({ topics, partitions, facts }: ClusterModel): string {
   if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
   let best = { topic: '', rate: -1 };

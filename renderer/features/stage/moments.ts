@@ -1,12 +1,15 @@
-// Finds the "moments" of a run: the notable events that the stage's caption explains and that a replay steps through.
-// Events that belong to one decision, such as a fencing and the elections that it causes, form a single moment.
+// Finds "moments", the notable events that the cluster diagram's caption explains and that a replay steps through.
+// Related events form one moment, for example a broker's fencing and the leader elections that it causes.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import type { StageClientEvent, StageInput } from './stage-state.ts';
 
-/** Events of the same moment kind that are at most this far apart are merged into one moment. */
+/** Consecutive events of the same category are merged into one moment if they are at most this far apart. */
 const mergeMs = 80;
-/** If a drill step's effect follows within this time, the replay stops only at the effect and not at the step. */
+/**
+ * A drill step is not a moment of its own if a process or fault event follows within this time. That event represents
+ * the step.
+ */
 const effectMs = 400;
 
 type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
@@ -42,7 +45,10 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
 
 type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
   readonly groupIds: readonly string[];
-  /** Whether the built-in workload writes to the topic. Its events do not name their topic. */
+  /**
+   * Whether to include the built-in workload's `client.recovered` events. They name no topic, so the caller must decide
+   * whether they apply.
+   */
   readonly hasWorkload?: boolean;
 };
 
@@ -51,8 +57,8 @@ export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: num
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
   const moments: ReplayMoment[] = [];
   /**
-   * The brokers that have been fenced so far. Only their unfencing is notable, because every broker is also unfenced
-   * once at cluster startup.
+   * The brokers that have been fenced so far. Unfencing is reported only for these, because every broker is also
+   * unfenced once at startup.
    */
   const fenced = new Set<number>();
   for (const event of events) {
@@ -65,12 +71,12 @@ export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: num
     if (entry.kind === 'client.recovered' && !hasWorkload) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
-    // Extend a failover until the new leader starts leading, because its log end offset at that time determines which
-    // records have diverged.
+    // Move a failover's time to when the new leader starts leading. Only then is its log end offset known, which the
+    // diagram needs to show diverged records.
     if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
     const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
     if (kind === undefined || (kind === 'step' && hasEffect(events, atMs))) continue;
-    // Skip a group's first rebalance if nothing notable precedes it, because it is a normal part of startup.
+    // Skip a group's first rebalance at the start of the time range, because it is a normal part of startup.
     if (last === undefined && 'generation' in entry && entry.generation <= 1) continue;
     if (isNear && last.kind === kind && kind !== 'step') {
       last.events.push(event);

@@ -1,4 +1,5 @@
-// Computes each broker's status for the stage: its process, its session with the controller and its vote.
+// Computes each broker's status for the cluster diagram: its process state, its session with the controller and its
+// vote.
 
 import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { Fault } from '../../../main/core/faults.ts';
@@ -9,7 +10,10 @@ import { isDown, type StageBroker, type StageInput, type StagePartition } from '
 
 /** The `broker.session.timeout.ms` of each timing profile. */
 const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
-/** An election takes milliseconds, so its votes stay visible for this long. */
+/**
+ * How long the votes of a controller election stay visible. The election itself takes only milliseconds, too short to
+ * see.
+ */
 const votesShownMs = 2500;
 
 /**
@@ -66,8 +70,8 @@ export function buildStageBrokers(
 }
 
 /**
- * Estimates the time left in a silent broker's controller session. Heartbeats are not in the journal, so the timeout is
- * counted from the fault that stopped them.
+ * Estimates the time until the controller fences a broker that has stopped sending heartbeats. Heartbeats are not in
+ * the journal, so the timeout is counted from the fault that stopped them.
  */
 function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: JournalFacts): StageBroker['session'] {
   const { profile } = cluster.facts;

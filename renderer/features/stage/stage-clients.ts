@@ -1,4 +1,5 @@
-// Finds the producers and consumer groups of a topic, either in a drill's samples or in the cluster view.
+// Finds a topic's producers and consumer groups for the cluster diagram, either in a drill's samples or in the cluster
+// model.
 
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
@@ -8,7 +9,7 @@ import type { StageClientEvent, StageGroup, StageInput, StageProducer } from './
 
 type Clients = Pick<StageInput, 'producers' | 'groups'>;
 
-/** A producer whose oldest record has waited this long is shown as stalled. */
+/** A producer is shown as stalled once its oldest unacknowledged record has waited this long. */
 const stalledFromMs = 200;
 /** A drill's rates are averaged over this many samples. */
 const averagedSamples = 4;
@@ -33,7 +34,7 @@ export type DrillClientsInput = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly Pick<ClientTimelineEvent, 'client' | 'kind' | 'atMs'>[];
   readonly atMs: number;
-  /** Returns what a finished run knows about a producer. */
+  /** Returns a producer's acks setting and its number of lost records. Only a finished drill provides this. */
   readonly verdictOf?: (name: string) => { acks: ProducerVerdict['acks']; lost: number | null } | undefined;
 };
 
@@ -56,7 +57,8 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
       const verdict = verdictOf?.(name);
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= stalledFromMs;
-      // A stall ends with the first acknowledgement. The new rate is unknown until the next sample.
+      // Whether the producer received an acknowledgement after the last sample. If so, its stall is over, but its new
+      // rate is not known yet.
       const hasResumed = marks.some(
         (mark) => mark.client === name && mark.kind === 'recovered' && mark.atMs >= sampledMs && mark.atMs <= atMs,
       );
@@ -85,8 +87,8 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
   const observed = findClusterClients(cluster, null, topic);
   return {
     producers: hasOwnProducers ? producers : observed.producers,
-    // Add the other groups that read the topic according to the cluster. Copier clients and programs under test have
-    // groups, but no drill samples.
+    // Also show the groups that read the topic but are missing from the drill's samples, such as the group of a program
+    // under test.
     groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((own) => own.groupId === groupId))],
   };
 }
@@ -120,8 +122,8 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       stalledMs,
       lost: null,
     });
-    // The topic's write rate and the workload's rate are sampled separately and can disagree. Show "Other producers"
-    // only if the topic's rate is more than twice the workload's.
+    // The topic's rate and the workload's rate are sampled separately, so small differences are noise. Show "Other
+    // producers" only if the topic's rate is more than twice the workload's.
     const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
     if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
   } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));
@@ -155,8 +157,8 @@ function describeGroup(members: number, state: string): string {
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
-  // The rate is zero if the last member has just left. This does not apply to a group that had no members before,
-  // because consumers with manual assignment may be committing its offsets.
+  // Report a rate of zero once the last member has left. A group that was already empty may still be in use, because
+  // consumers with manual assignment commit offsets without joining.
   if (group.members.length === 0 && earlier.members.length > 0) return 0;
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),

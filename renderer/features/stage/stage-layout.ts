@@ -1,15 +1,15 @@
-// Places the stage's parts. Brokers are stacked in the middle, so that the logs of one partition line up and their ends
-// can be compared. Pure.
+// Computes the layout of the cluster diagram. Brokers are stacked in the middle, so that the replica logs of one
+// partition line up and their ends can be compared. Pure.
 
 import type { StageLink, StageState } from './stage-state.ts';
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 
-/** How much text fits around a replica's strip. */
+/** The size class of a replica's log strip, which determines how much text is shown around it. */
 export type StripSize = 'large' | 'medium' | 'small';
 
 export type LinkShape = {
-  /** An SVG path from the link's peer to its broker. */
+  /** An SVG path from the client or other broker (`peer`) to the broker. */
   readonly path: string;
   /** Arrowheads at the two ends, as SVG paths. */
   readonly atBroker: string;
@@ -19,15 +19,15 @@ export type LinkShape = {
 
 export type StageLayout = {
   readonly height: number;
-  /** True if a broker's heading is beside its strips instead of above them. */
+  /** True if space is tight, so that each broker's heading is placed beside its replica logs instead of above them. */
   readonly isDense: boolean;
   readonly stripSize: StripSize;
   readonly columns: { readonly producers: Box; readonly brokers: Box; readonly groups: Box };
   readonly racks: readonly (Box & { readonly name: string })[];
   readonly brokers: ReadonlyMap<number, Box>;
-  /** One box per displayed partition, relative to a broker's box. */
+  /** The box of each displayed partition's replica log, relative to the broker's box. */
   readonly strips: readonly Box[];
-  /** Clients that do not fit have no box. */
+  /** The box of each producer, by name. Producers that do not fit are left out. */
   readonly producers: ReadonlyMap<string, Box>;
   readonly groups: ReadonlyMap<string, Box>;
 };
@@ -46,8 +46,8 @@ const clamp = (value: number, least: number, most: number): number =>
   Math.round(Math.max(least, Math.min(most, value)));
 
 /**
- * Computes the positions of the stage's parts. `room` is the available height, which the layout exceeds only if the
- * broker cards would otherwise be too small to read.
+ * Computes the positions of the brokers and clients in the diagram. `room` is the available height. The layout exceeds
+ * it only if the broker cards would otherwise be too small to read.
  */
 export function layOutStage(stage: StageState, width: number, room: number): StageLayout {
   const side = clamp(width * 0.145, 116, 172);
@@ -108,7 +108,9 @@ export function layOutStage(stage: StageState, width: number, room: number): Sta
   };
 }
 
-/** Chooses the grid that gives the strips the best shape in a broker's card. */
+/**
+ * Arranges the replica logs inside a broker's card, in the grid that comes closest to their preferred width and height.
+ */
 function layOutCard(width: number, room: number, partitions: number) {
   const count = Math.max(1, partitions);
   const grids = Array.from({ length: count }, (_, index) => {
@@ -143,7 +145,7 @@ function layOutCard(width: number, room: number, partitions: number) {
 }
 
 function stack(clients: readonly { readonly name: string }[], column: Box, height: number, most: number) {
-  // Leave a line for the number of clients that do not fit.
+  // Reserve 16 px for the line "and N more", which counts the clients that do not fit.
   const room = height - top - margin - 16;
   const shown = clients.slice(0, Math.max(1, Math.floor(room / (clientHeights.least + 8))));
   const each = clamp(room / shown.length - 8, clientHeights.least, most);
@@ -164,7 +166,7 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
   const other = typeof peer === 'number' ? layout.brokers.get(peer) : clients.get(peer);
   if (broker === undefined || other === undefined) return null;
   const middleOf = ({ y, height }: Box): number => y + height / 2;
-  /** `direction` is 1 for an arrow that points right. */
+  /** Returns the SVG path of an arrowhead. `direction` is 1 for right and -1 for left. */
   const arrow = (x: number, y: number, direction: number): string => `M${x} ${y}l${-8 * direction} -4.5v9z`;
   const edge = broker.x + broker.width;
   if (kind === 'replicate') {
@@ -172,8 +174,8 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
     const ys = [...layout.brokers.values()].map(({ y }) => y);
     const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
     const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
-    // The closer two brokers are, the nearer to their facing corners the link attaches. Links between more distant
-    // brokers can then pass around it.
+    // A link between neighboring brokers attaches near their facing corners. A longer link attaches nearer the middle
+    // of each card, so that it passes around the shorter ones.
     const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
     const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
     return {
@@ -194,8 +196,8 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
     path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,
     atBroker: arrow(toX, toY, 1),
     atPeer: arrow(fromX, fromY, 1),
-    // Put a fetch link's label near its broker, because the labels of the links between brokers occupy the middle of
-    // the right side.
+    // Put a fetch link's label next to its broker. In the middle of the link, it would overlap the labels of the
+    // replication links.
     middle: kind === 'produce' ? { x: turnX, y: (fromY + toY) / 2 } : { x: toX + 24, y: toY + (fromY - toY) * 0.03 },
   };
 }

@@ -1,4 +1,5 @@
-// Computes the stage's links and their traffic. A link carries records only if both ends respond and it is not cut.
+// Computes the network links of the cluster diagram and their traffic. A link carries records only if both ends respond
+// and it is not cut.
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
@@ -13,12 +14,14 @@ import {
   type StageProducer,
 } from './stage-state.ts';
 
-/** Up to this many brokers, idle links between brokers are drawn too, so that any of them can be cut. */
+/**
+ * In clusters of up to this many brokers, every pair of brokers gets a link, so that the user can cut idle links too.
+ */
 const fullMeshBrokersMax = 5;
 const replicationWindowMs = 600;
 /**
- * How long a link that also carries records shows a vote label. It is short, so that the moving records are not
- * mistaken for votes.
+ * How long the "vote" label is shown on a link that also carries records. It is brief, so that the user does not
+ * mistake the moving dots for votes.
  */
 const voteOnBusyLinkMs = 500;
 
@@ -155,7 +158,8 @@ function replicationRates(
       (partitions) => partitions?.[index]?.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset,
     );
     if (now === null || then === null || seconds <= 0) return 0;
-    // Records from before an election came from the old leader, so they did not cross the link to the new one.
+    // After a recent election, count only the records of the new leader's epoch. Earlier records came from the old
+    // leader over another link.
     const history = facts.partitions.get(partition);
     const isNewLeader = (history?.election?.atMs ?? -Infinity) > before.facts.monotonicMs - replicationWindowMs;
     const from = isNewLeader ? Math.max(then, history?.epochStarts.get(leaderEpoch) ?? now) : then;
@@ -164,8 +168,8 @@ function replicationRates(
 }
 
 /**
- * Returns the broker that the producer sends to. After an election, a stalled drill producer is shown sending to the
- * old leader until it reports that it found the new one.
+ * Returns the broker that the producer is shown sending to. A producer that was already stalled at the last election
+ * points to the old leader until it finds the new one.
  */
 function produceTarget(
   { name, stalledMs }: StageProducer,

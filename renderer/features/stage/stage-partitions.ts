@@ -1,5 +1,5 @@
-// Computes each replica's role and log for the stage, including the records that have diverged from the leader's log
-// after a leader change.
+// Computes each replica's role and log for the cluster diagram, including the records that have diverged after a leader
+// change.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import type { JournalFacts, PartitionHistory } from './journal-facts.ts';
@@ -7,9 +7,9 @@ import { isDown, isServing, type StagePartition, type StageReplica } from './sta
 
 /** How long truncated records stay visible. */
 const truncationShownMs = 30_000;
-/** The maximum time by which a replica's sampled offsets lag behind its journal events. */
+/** For this long after a truncation, a replica's sampled log end offset may still be the old one. */
 const sampleDelayMs = 250;
-/** A follower truncates within this time of learning of a new leader. */
+/** The longest expected time from a follower learning of a new leader to truncating its log. */
 const firstFetchMs = 1000;
 
 export function buildStagePartition(view: PartitionView, facts: JournalFacts, nowMs: number): StagePartition {
@@ -19,8 +19,8 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
   const { inSyncReplicas } = history?.isr && history.isr.leaderEpoch >= leaderEpoch ? history.isr : view;
   const leadership = { leader, leaderEpoch, inSyncReplicas };
   const replicas = view.replicas.map((replica) => buildReplica(replica, leadership, history, facts, nowMs));
-  // Brokers report at different times, so the leader's reported log end may be outdated. Raise it to at least the
-  // offsets that its in-sync followers have already fetched.
+  // Brokers report at different times, so the leader's log end offset may be outdated. It must be at least as high as
+  // what its in-sync followers have fetched.
   const fetched = replicas.flatMap(({ role, divergesAt, logEndOffset }) =>
     role === 'in-sync' && logEndOffset !== null ? [divergesAt ?? logEndOffset] : [],
   );
@@ -69,21 +69,21 @@ function buildReplica(
   const next = history.nextTruncations.get(brokerId);
   let logEndOffset = sampled;
   if (last !== undefined && nowMs - last.atMs < sampleDelayMs && (sampled ?? 0) <= last.from) logEndOffset = last.to;
-  // A replica that missed leader changes agrees with the leader only up to the start of the first epoch that it missed.
+  // If a replica missed leader changes, its log diverges at the start of the first epoch that it missed.
   const missed = [...history.epochStarts].filter(([epoch]) => epoch > applied).map(([, offset]) => offset);
   let divergesAt = Math.min(...missed);
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // No sample includes a killed broker's last writes. In a replay, take its log end offset from the start of its next
-    // truncation.
+    // A killed broker never reported its last writes. A replay knows them anyway, because the broker's next truncation
+    // event records the log end offset before truncating.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }
   const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
   const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
-  // The new leader copied its log from this former leader, so the former leader's log reaches at least the divergence
-  // point, even if its last report shows less.
+  // The new leader replicated its log from this former leader. The former leader therefore has every record before
+  // `divergesAt`, even if it last reported fewer.
   if (isStale && !hasRestarted && logEndOffset !== null && divergesAt < Infinity)
     logEndOffset = Math.max(logEndOffset, divergesAt);
   return {

@@ -1,4 +1,4 @@
-// Feeds the stage from a saved run, at any point in time.
+// Computes the state of the cluster diagram at any point in time of a saved drill run.
 
 import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
@@ -10,7 +10,7 @@ import type { StageClientEvent, StageState } from './stage-state.ts';
 
 export class StageReplay {
   readonly #run: ReplayRecord;
-  /** The cluster after each delta. Unchanged parts are shared between the models. */
+  /** The cluster model after each recorded update. Consecutive models share their unchanged parts. */
   readonly #samples: { readonly atMs: number; readonly cluster: ClusterModel }[] = [];
   readonly #first: ClusterModel;
   readonly #events: readonly JournalEvent[];
@@ -20,7 +20,8 @@ export class StageReplay {
 
   constructor(run: ReplayRecord) {
     this.#run = run;
-    // Use each event's time in the run, so that seeking to the event's rounded time includes it.
+    // Replace each event's time with `atMs`, the whole milliseconds since the run started. The playback position is
+    // rounded in the same way, so seeking to an event includes it.
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
@@ -30,8 +31,8 @@ export class StageReplay {
     let latestMs = 0;
     const samples = run.deltas.map(({ atMs, delta }) => {
       cluster = applyDelta(cluster, { ...delta, events: [] });
-      // Use the delta's sample time where it has one. Its `atMs` is the time of its earliest event, which would show
-      // state changes before the events that caused them.
+      // Prefer the time at which the delta was sampled. `atMs` is backdated to the delta's earliest event, so it would
+      // show some changes before the events that caused them.
       const sampledMs = delta.cluster?.monotonicMs;
       latestMs = Math.max(latestMs, sampledMs === undefined ? atMs : Math.round(sampledMs - run.originMs));
       return { atMs: latestMs, cluster };
@@ -47,8 +48,8 @@ export class StageReplay {
   at(atMs: number, topic: string, first = 0): StageState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Whether lost records were counted, which requires that the logs were read back. Runs saved by earlier versions
-    // have no `ledgers`, so they qualify if they did not end in a failure.
+    // Whether the run read the logs back and counted lost records. Runs saved by earlier versions have no `ledgers`.
+    // They did the count unless they ended in a failure.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);
@@ -68,7 +69,7 @@ export class StageReplay {
     });
   }
 
-  /** Returns the times that event stepping visits, in order. */
+  /** Returns the times at which "Next event" and "Previous event" stop, in ascending order. */
   stops(topic: string): readonly number[] {
     const groupIds = this.#clusterAt(Infinity).groups.map(({ groupId }) => groupId);
     const moments = findReplayMoments(
@@ -106,7 +107,10 @@ export class StageReplay {
   }
 }
 
-/** Shifts a sample's times to the run's clock, and hides the topics that an earlier run left under the same names. */
+/**
+ * Makes a sample's times relative to the start of the run. Also hides any topic of an earlier run that this run later
+ * creates again under the same name.
+ */
 function toRunTime(
   cluster: ClusterModel,
   atMs: number,

@@ -1,5 +1,5 @@
-// The input and output of the stage's model. `buildStage` turns one into the other without side effects, so the live
-// view, a running drill, the replay and the HTML report all show the same picture for the same data.
+// The input and output types of `buildStage`, which computes the stage (the animated cluster diagram). It has no side
+// effects, so the live view, the replay and the HTML report all show the same picture for the same data.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent } from '../../../main/contract/views.ts';
@@ -8,7 +8,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 
 export type StageTone = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
-/** A client event on the machine's monotonic clock. */
+/** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
 export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
   readonly monotonicMs: number;
 };
@@ -16,11 +16,16 @@ export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'pa
 export type StageInput = {
   /** The latest sample of the cluster that is not newer than `nowMs`. */
   readonly cluster: ClusterModel;
-  /** Returns the sample from about `ageMs` before `cluster`, for rates. Null if there is none. */
+  /**
+   * Returns the cluster sample from about `ageMs` before `cluster`, or null if there is none. It is used to compute
+   * rates.
+   */
   earlier(ageMs: number): ClusterModel | null;
-  /** The journal in time order. In a replay it continues after `nowMs`. */
+  /** The journal events in time order. In a replay, they include events after `nowMs`. */
   readonly events: readonly JournalEvent[];
-  /** On the machine's monotonic clock. */
+  /**
+   * The displayed time. A live view uses the machine's monotonic clock, and a replay counts from the start of the run.
+   */
   readonly nowMs: number;
   readonly topic: string;
   /**
@@ -41,11 +46,14 @@ export type StageProducer = {
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;
-  /** Records that were sent and have no response yet. Null if unknown. */
+  /** The number of sent records that have no response yet, or null if it is unknown. */
   readonly backlog: number | null;
   /** How long writes have been stalled, or 0 if they are acknowledged promptly. */
   readonly stalledMs: number;
-  /** Acknowledged records that are lost. Only a finished drill has read the logs back, so it is null otherwise. */
+  /**
+   * The number of acknowledged records that were lost. Null unless a finished drill has counted them by reading the
+   * logs back.
+   */
   readonly lost: number | null;
 };
 
@@ -61,20 +69,20 @@ export type StageGroup = {
 
 export type StageReplica = {
   readonly brokerId: number;
-  /** A `stale-leader` was replaced, but is running and has not learned of it yet. */
+  /** A `stale-leader` is a running former leader that has not yet learned that it was replaced. */
   readonly role: 'leader' | 'stale-leader' | 'in-sync' | 'out-of-sync';
   /** The latest leader epoch that the replica knows of. */
   readonly leaderEpoch: number;
   readonly logEndOffset: number | null;
-  /** The offset from which this log has records that the leader's log does not. Null if there are none. */
+  /** The first offset at which this log differs from the leader's log, or null if it has not diverged. */
   readonly divergesAt: number | null;
-  /** The replica's latest truncation, while it is recent. */
+  /** The replica's latest truncation, or null if it had none in the last 30 seconds. */
   readonly truncated: { readonly from: number; readonly to: number } | null;
 };
 
 export type StagePartition = {
   readonly partition: number;
-  /** −1 if the partition is offline. */
+  /** The leader's broker id, or −1 if the partition is offline. */
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly inSyncReplicas: readonly number[];
@@ -93,11 +101,11 @@ export type StageBroker = {
   readonly isIsolated: boolean;
   /** The estimated time left in the broker's controller session, if its heartbeats have stopped. */
   readonly session: { readonly leftMs: number; readonly timeoutMs: number } | null;
-  /** The broker's part in a current or recent controller election. */
+  /** A label for the broker's role in a current or recent controller election, such as "Voted for broker 2". */
   readonly vote: string | null;
-  /** Disk, clock and message faults. Network faults are shown on the links. */
+  /** Labels of the broker's active faults. Network faults are omitted, because they are shown on the links. */
   readonly faults: readonly string[];
-  /** Counts over all partitions of the topic. */
+  /** The broker's numbers of leaders, replicas and out-of-sync replicas, over all partitions of the topic. */
   readonly leaders: number;
   readonly replicas: number;
   readonly outOfSync: number;
@@ -109,12 +117,14 @@ export type StageLink = {
   /** The link's other end: a producer name, a group name or, for a link between two brokers, the lower broker id. */
   readonly peer: string | number;
   readonly brokerId: number;
-  /** Records per second from `peer` to the broker, and from the broker to `peer`. */
+  /**
+   * `toBroker` is the records per second from `peer` to the broker. `fromBroker` is the rate in the other direction.
+   */
   readonly toBroker: number;
   readonly fromBroker: number;
-  /** A `blocked` link should carry records, but one of its ends does not respond. */
+  /** A link is `blocked` if it is in use, but one of its ends does not respond or its producer is stalled. */
   readonly state: 'idle' | 'open' | 'blocked' | 'slow' | 'cut';
-  /** The fault on the link, or the vote that crossed it. */
+  /** The name of the network fault on the link, or "vote" if a controller vote just crossed it. Otherwise null. */
   readonly label: string | null;
 };
 
@@ -134,7 +144,6 @@ export type StageState = {
   readonly caption: StageCaption;
 };
 
-/** Whether the process serves requests. */
 export function isServing({ process }: Pick<StageBroker, 'process'>): boolean {
   return process === 'running' || process === 'stopping';
 }
@@ -151,7 +160,7 @@ export function faultPeerOf({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
 /** The maximum number of partitions whose replica logs are drawn at the same time. */
 export const stripsMax = 6;
 
-/** The preferred height of a stage that is part of a scrolling page. */
+/** Returns the diagram's height in pixels on a scrolling page, where it cannot simply fill the window. */
 export function preferredHeight(brokerCount: number, partitionCount: number): number {
   const perBroker = partitionCount > 2 ? 124 : 106;
   return Math.max(200, Math.min(brokerCount * perBroker + 26, Math.max(400, brokerCount * 40 + 50)));

@@ -1,4 +1,4 @@
-// The stage's labels, and its text equivalent for screen readers.
+// The labels of the cluster diagram, and its text version for screen readers.
 
 import { formatCount, formatDuration, formatList, formatRate, plural } from '../../text/format.ts';
 import type { StageBroker, StageLink, StagePartition, StageReplica, StageState, StageTone } from './stage-state.ts';
@@ -43,7 +43,9 @@ export function sessionText({ leftMs }: NonNullable<StageBroker['session']>): st
   return leftMs > 0 ? `Session ends in ≈ ${(Math.ceil(leftMs / 100) / 10).toFixed(1)} s` : 'Session is ending';
 }
 
-/** Returns the most important fact about the end of a replica's log, if there is any. */
+/**
+ * Returns the note for a replica's log, such as "3 diverged" or "5 uncommitted", or null if there is nothing to report.
+ */
 export function replicaNote({ highWatermark }: StagePartition, replica: StageReplica): Label | null {
   const { logEndOffset, divergesAt, truncated } = replica;
   if (logEndOffset !== null && divergesAt !== null)
@@ -83,7 +85,7 @@ export function linkLabel({ label, state, toBroker, fromBroker, kind }: StageLin
   return toBroker + fromBroker > 0 ? `${formatRate(toBroker + fromBroker)}/s` : '';
 }
 
-/** Returns everything that the picture shows, as one sentence per producer, broker, faulty link and group. */
+/** Returns the text version of the diagram, with one entry per producer, broker, labeled link and consumer group. */
 export function describeStage(stage: StageState): readonly string[] {
   const { producers, brokers, partitions, links, groups } = stage;
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>

@@ -41,7 +41,7 @@ function stageOf(changes: Partial<ClusterView>, live = new LiveStage(), first = 
   return live.at(cluster, { topic: 'orders', first, ageMs: 0 });
 }
 
-test('an idle cluster has no traffic, and a follower’s link carries the growth of its log', () => {
+test("a replication link's rate equals the growth of the follower's log, and is zero on an idle cluster", () => {
   const live = new LiveStage();
   expect(stageOf({}, live).links.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
   const grown = testPartition('orders', 0, { messagesInPerSecond: 50 });
@@ -55,7 +55,7 @@ test('an idle cluster has no traffic, and a follower’s link carries the growth
   });
 });
 
-test('a later cluster sample overrides an old ISR shrink event if the ISR expansion was never reported', () => {
+test('an ISR shrink event overrides the sampled ISR only while the event is recent', () => {
   const shrunk = { topic: 'orders', partition: 0, changed: [3], inSyncReplicas: [1, 2], leaderEpoch: 0 };
   const events = [testEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
   expect(stageOf({ events, monotonicMs: 1000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2]);
@@ -83,7 +83,7 @@ test('one uncommitted record is visible next to a million committed ones', () =>
   ]);
 });
 
-test('from 1 to 12 brokers, with and without racks, the cards fit a small window and do not overlap', () => {
+test('the cards of 1 to 12 brokers fit a small window without overlapping, with or without racks', () => {
   const overlaps = (one: Box, other: Box) =>
     one !== other && one.y < other.y + other.height && other.y < one.y + one.height;
   for (let count = 1; count <= 12; count++) {
@@ -102,7 +102,7 @@ test('from 1 to 12 brokers, with and without racks, the cards fit a small window
   }
 });
 
-test('a replay ignores an earlier run’s topic of the same name until the drill creates the topic', () => {
+test('a replay hides a topic left by an earlier run until the drill creates it again', () => {
   const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
   const replay = new StageReplay({
     topics: ['orders'],
@@ -133,7 +133,7 @@ test('an outdated report from the leader does not lower the high watermark that 
   });
 });
 
-test('an external cluster has no log end offsets, and an epoch only for the leader', () => {
+test('describeStage omits log end offsets and follower epochs for an external cluster', () => {
   const text = describeStage({ ...stageOf({}), isExternal: true }).join(' ');
   expect(text).toContain('orders-0: Leader, epoch 0, high watermark 100.');
   expect(text).toContain('orders-0: Follower.');

@@ -1,16 +1,18 @@
-// Maps a partition's offsets to the cells of the strips that represent its replicas' logs. A few uncommitted records
-// must be visible next to a million committed ones, so the scale is not linear. The scale preserves the order of
-// offsets, and all replicas of a partition use the same scale.
+// Maps offsets to the cells in which the cluster diagram draws a replica's log. The scale is not linear, so that a few
+// uncommitted records are visible next to a million committed ones. All replicas of a partition use the same scale.
 
 import type { StagePartition, StageReplica } from './stage-state.ts';
 
-/** A range of this many records takes half the width that a very long range takes. */
+/**
+ * An offset range's weight, which determines its width, approaches 1 as the range grows. A range of this many records
+ * has the weight 0.5.
+ */
 const halfWidthRecords = 30;
-/** The width factor of the offset range that all replicas have in common, relative to any other long range. */
+/** The oldest offset range, which all replicas share, is drawn wider by this factor. */
 const sharedWeight = 1.3;
 /**
- * The sum of range weights at which a strip is full. It leaves room for new records at the end of the log without
- * rescaling the strip.
+ * The total weight that fills a strip. While the ranges weigh less, cells stay empty at the end, so that new records do
+ * not rescale the strip.
  */
 const fullWeight = 2.1;
 
@@ -20,9 +22,12 @@ export type StripCells = {
   readonly committed: CellRange;
   readonly uncommitted: CellRange;
   readonly diverged: CellRange;
-  /** Where the truncated records used to be. */
+  /** The cells that the truncated records occupied. */
   readonly truncated: CellRange;
-  /** The cell boundary of the high watermark, or null if the replica does not reach it. */
+  /**
+   * The cell index at which the high watermark is drawn, or null if the replica's log does not reach the high
+   * watermark.
+   */
   readonly watermark: number | null;
 };
 

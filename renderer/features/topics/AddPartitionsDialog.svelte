@@ -20,8 +20,8 @@
   let refusal = $state.raw<ErrorResponse | null>(null);
   $effect(() => {
     if (!open) return;
-    // Reset the form only when the dialog opens. `count` is untracked, because it comes from a topic view that is
-    // replaced after every leader change.
+    // Do not track `count`. Its topic is replaced after every leader change, which would reset the form while it is
+    // open.
     wanted = untrack(() => count) + 1;
     refusal = null;
   });

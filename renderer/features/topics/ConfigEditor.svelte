@@ -73,8 +73,8 @@
   onDestroy(() => (isClosed = true));
 
   /**
-   * Saves the change and reloads the configs. `outcome` then describes the new value for the notice. Returns false if
-   * the change was refused or the editor has been closed.
+   * Saves the change, reloads the configs and shows a notice. `outcome` returns the notice's text for the new value.
+   * Returns false if the change was rejected or the editor has been closed.
    */
   async function send(set: Record<string, string>, unset: string[], outcome: () => string): Promise<boolean> {
     const what = `${config.name} of ${topic}`;
@@ -101,7 +101,8 @@
   }
 
   async function reset(): Promise<void> {
-    // Describe the value after the reload, because Kafka does not always report the inherited value in advance.
+    // Read the new value only after the configs are reloaded. Kafka does not always report the inherited value while an
+    // override exists.
     const outcome = (): string => `back to ${config.source === 'topic' ? 'its default' : config.value || 'empty'}`;
     if (await send({}, [config.name], outcome)) text = config.value ?? '';
   }

@@ -1,4 +1,7 @@
-<!-- Creates a topic. The broker validates the input, and each error is shown beside the field that caused it. -->
+<!--
+  Creates a topic. The broker validates the input as the user types, and errors about a field are shown beside that
+  field.
+-->
 <script lang="ts">
   import * as v from 'valibot';
   import { untrack } from 'svelte';
@@ -43,7 +46,8 @@
   $effect(() => {
     if (!screen.createTopicOpen) return;
     refusal = null;
-    // The number of brokers may have changed since the form was last used.
+    // Update the default replication factor, because the number of brokers may have changed. Leave an unsent draft as
+    // it is.
     untrack(() => {
       if (topic === '') replicationFactor = Math.min(3, brokerCount);
     });
@@ -77,7 +81,7 @@
     configsField?.focus();
   }
 
-  // Validate with the broker after a short pause in typing, so that errors appear before submitting.
+  // The pause in typing after which the broker validates the form.
   const checkAfterMs = 300;
   $effect(() => {
     const requested = { topic, partitions, replicationFactor, configs: configs.values };

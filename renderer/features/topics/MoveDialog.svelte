@@ -1,6 +1,6 @@
 <!--
-  Reassigns the replicas of one or more topics, or moves all replicas off a broker. The plan is generated or edited by
-  hand, and shows the bytes to copy. Running moves show their progress and can be canceled.
+  Reassigns the replicas of one or more topics, or moves all replicas off a broker. The user generates a plan or edits
+  it by hand, and sees how many bytes it would copy. Running reassignments show their progress and can be canceled.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

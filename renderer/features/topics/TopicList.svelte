@@ -33,10 +33,10 @@
   const words = $derived(filter.toLowerCase().split(/\s+/).filter(Boolean));
   const matching = $derived(rows.filter((row) => words.every((word) => row.topic.toLowerCase().includes(word))));
   const named = $derived(
-    // A search also matches internal topics while they are hidden.
+    // A search includes internal topics even if the "Internal" switch is off.
     matching.filter((row) => preferences.showInternal || !row.internal || words.length > 0),
   );
-  // The health filters include internal topics even while they are hidden.
+  // The "Under-replicated" and "No leader" filters include internal topics even if the "Internal" switch is off.
   const underReplicated = $derived(matching.filter((row) => row.underReplicated > 0));
   const offline = $derived(matching.filter((row) => row.offline > 0));
   const shown = $derived(condition === 'all' ? named : condition === 'offline' ? offline : underReplicated);

@@ -17,9 +17,11 @@ export function computeDeletionOffsets(
 }
 
 /**
- * Returns the offset to delete up to in each partition, from the result of a lookup by timestamp. `found` has each
- * partition's first offset at or after the timestamp, or −1 if all its records are older. `partitions` must be the
- * state at the time of the lookup, so that later records are kept. Partitions missing from `found` are skipped.
+ * Converts the result of an offset lookup by timestamp into the offsets to delete up to. Partitions missing from
+ * `found` are skipped.
+ *
+ * An offset of −1 in `found` means that all records are older, and is replaced with the high watermark. Pass
+ * `partitions` as they were at the time of the lookup, so that records written since then are kept.
  */
 export function deletionOffsetsAtTime(
   partitions: readonly PartitionView[],

@@ -22,7 +22,7 @@ const none: ReassignmentPlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
 
-test('toggleReplica never removes the last replica, and toggling a broker twice removes the partition from the plan', () => {
+test('toggleReplica adds and removes a broker, but never removes the last replica', () => {
   const added = toggleReplica(none, partition, 3);
   expect(targetReplicas(added, partition)).toEqual([1, 2, 3]);
   expect(toggleReplica(added, partition, 3).size).toBe(0);

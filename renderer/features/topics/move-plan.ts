@@ -50,8 +50,8 @@ function withWanted(plan: ReassignmentPlan, partition: PartitionView, wanted: re
 }
 
 /**
- * Generates a reassignment plan that uses only brokers that are up. `stuck` lists the partitions that cannot leave a
- * broker because every other usable broker already has a replica of them.
+ * Generates a reassignment plan that places new replicas only on running brokers. When a broker is emptied, `stuck`
+ * lists the partitions that cannot move, because every other running broker already has a replica.
  */
 export function planReassignments(
   goal: ReassignmentGoal,

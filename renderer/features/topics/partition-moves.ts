@@ -9,7 +9,7 @@ export type ReassignmentProgress = {
   readonly share: number | null;
 };
 
-/** Returns the combined progress of those partitions that are being reassigned. */
+/** Returns the combined progress of the reassignments in progress. Other partitions are ignored. */
 export function computeReassignmentProgress(partitions: Iterable<PartitionView>): ReassignmentProgress {
   let count = 0;
   let done = 0;

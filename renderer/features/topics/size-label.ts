@@ -1,5 +1,5 @@
-// Labels topic and partition sizes. Brokers report only what is on their own disks. On an external cluster, most of a
-// topic may be in tiered storage instead, and "Size 0 B" would suggest that it is empty.
+// Returns the label and tooltip for a topic's or partition's size. For an external cluster, the label is "Local size".
+// Its brokers do not report data in tiered storage, so "Size 0 B" would wrongly suggest an empty topic.
 
 import type { ClusterFacts } from '../../state/cluster-model.ts';
 

@@ -1,5 +1,5 @@
-// Units and suggested values of topic configs. The broker validates the values, and main/core/setting-texts describes
-// them.
+// The units and suggested values of topic configs. Their descriptions are in main/core/setting-texts, and the broker
+// validates them.
 
 import { formatBytes, formatPeriod } from '../../text/format.ts';
 

@@ -13,11 +13,11 @@ export type TopicRow = {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   /**
-   * The number of offsets between the log start and the log end. It equals the record count unless the topic is
-   * compacted or contains transaction markers.
+   * The number of offsets between the log start and the log end. Compaction and transaction markers make the real
+   * record count lower.
    */
   readonly records: number | null;
-  /** Size of the leaders' logs, and of all replicas together. */
+  /** `leaderBytes` is the size of the leaders' logs. `bytes` is the size of all replicas together. */
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
   /** The names of the totals that are incomplete, because a partition or replica has an unknown value. */
@@ -32,7 +32,9 @@ export type TopicRow = {
 };
 
 export class TopicRowCache {
-  /** Rows cached by partition list, which keeps its identity until a partition changes. */
+  /**
+   * The cached rows, keyed by the topic's partition array. The model replaces that array only when a partition changes.
+   */
   readonly #known = new WeakMap<readonly PartitionView[], TopicRow>();
 
   of(topics: readonly TopicView[], partitions: ReadonlyMap<string, readonly PartitionView[]>): readonly TopicRow[] {

@@ -1,5 +1,6 @@
 <!--
-  Finds and aborts hanging transactions (KIP-664), which are open on a partition but which no coordinator will end.
+  Finds and aborts hanging transactions (KIP-664). Such a transaction is open on a partition, but no coordinator will
+  ever end it.
 -->
 <script lang="ts">
   import type {
@@ -21,8 +22,8 @@
   const { cluster, notices } = getPage();
   const minuteMs = 60_000;
   /**
-   * The minimum age of a hanging transaction. As in `kafka-transactions find-hanging`, it defaults to Kafka's default
-   * maximum transaction timeout.
+   * A transaction is listed only if its last write is at least this many minutes old. The default is Kafka's default
+   * transaction.max.timeout.ms, as in `kafka-transactions find-hanging`.
    */
   let minutes = $state(15);
   const found = new RequestState<HangingTransactionSearchResult>();

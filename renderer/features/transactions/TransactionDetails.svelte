@@ -1,6 +1,6 @@
 <!--
-  Details of one transaction: its partitions, the records that it blocks for read_committed consumers, and a Fence
-  button.
+  Shows one transaction's partitions and how many records it blocks for read_committed consumers. The user can fence
+  its producer.
 -->
 <script lang="ts">
   import {
@@ -36,7 +36,7 @@
   const statusStyle = $derived(transactionStatusStyle(transaction.state));
   const partitions = new RequestState<readonly TransactionPartition[]>();
   $effect(() => {
-    // `transaction` is replaced on every refresh of the transaction list, so each refresh also reloads the partitions.
+    // This effect reruns on every refresh of the transaction list, which keeps the partitions up to date.
     if (isOpenTransactionState(transaction.state))
       void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;

@@ -1,4 +1,4 @@
-<!-- A button for empty states that starts the demo workload. It is shown only for local clusters. -->
+<!-- A button that starts the demo workload, offered on empty screens. It is shown only for local clusters. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';

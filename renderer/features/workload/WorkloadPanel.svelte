@@ -24,8 +24,8 @@
   );
   const lastGap = $derived(model.current.events.findLast((event) => event.entry.kind === 'client.recovered')?.entry);
   /**
-   * Formats a latency with at most three digits to fit the narrow columns. The unit is milliseconds unless one is
-   * returned.
+   * Formats a latency with at most three digits, to fit the narrow columns. From one second up it returns seconds with
+   * the unit "s". Otherwise it returns milliseconds without a unit.
    */
   const latency = (ms: number | null): { readonly value: string; readonly unit?: string } => {
     if (ms === null) return { value: unknown };

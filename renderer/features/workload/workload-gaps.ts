@@ -1,6 +1,5 @@
-// Finds the periods without an acknowledged write, for the chart and its totals. Finished periods come from the
-// journal, so that the chart, the event list and the status banner agree. Only an ongoing period comes from the
-// workload's status.
+// Finds the workload's write outages for its chart. Finished outages come from the journal, so that the chart, the
+// event list and the status banner agree. An ongoing outage comes from the workload's status.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
