@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 /** The redirect file is deleted after this time, which is long enough for the browser to read it. */
-const keptMs = 60_000;
+const redirectFileLifetimeMs = 60_000;
 
 /**
  * Opens the URL in the default browser through a redirect file, and returns a function that deletes the file. Failing
@@ -27,12 +27,12 @@ export function openInBrowser(oneTimeUrl: string): () => void {
   const child = spawn(command as string, args as string[], { stdio: 'ignore', detached: true });
   child.on('error', remove);
   child.unref();
-  setTimeout(remove, keptMs).unref();
+  setTimeout(remove, redirectFileLifetimeMs).unref();
   return remove;
 }
 
 export function writeRedirectFile(oneTimeUrl: string): { path: string; remove(): void } {
-  const { directory, isOwn } = entryDirectory();
+  const { directory, isOwn } = redirectFileDirectory();
   const path = join(directory, `highwater-${randomBytes(6).toString('hex')}.html`);
   const page = [
     '<!doctype html>',
@@ -48,7 +48,7 @@ export function writeRedirectFile(oneTimeUrl: string): { path: string; remove():
  * Chooses the directory for the redirect file. Browsers installed as a snap have a private `/tmp` and can read only
  * non-hidden files in the home directory.
  */
-function entryDirectory(): { directory: string; isOwn: boolean } {
+function redirectFileDirectory(): { directory: string; isOwn: boolean } {
   const home = homedir();
   if (process.platform === 'linux' && existsSync(join(home, 'snap'))) return { directory: home, isOwn: false };
   return { directory: mkdtempSync(join(tmpdir(), 'highwater-open-')), isOwn: true };

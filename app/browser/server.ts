@@ -57,13 +57,13 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     }
     void serveFile(request, response, options.rendererDir);
   });
-  const hasShownToken = limitUnauthenticatedConnections(server);
+  const exemptFromConnectionLimit = limitUnauthenticatedConnections(server);
   server.on('upgrade', (request, socket, head) => {
     // After an upgrade request, the HTTP server no longer handles the socket's errors. Without this listener, a
     // connection reset would crash the process.
     socket.on('error', () => socket.destroy());
     if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
-    hasShownToken(socket);
+    exemptFromConnectionLimit(socket);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
       // Unsent response bytes do not count towards `bufferedBytesMax`, because one response with a record of many
       // megabytes does not mean that the client is slow.

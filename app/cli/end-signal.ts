@@ -13,7 +13,7 @@ const thisProcess: Environment = { process, nowMs: () => performance.now() };
  * Signals within this interval count as one. A single Ctrl-C can arrive several times: from the terminal, and forwarded
  * by wrappers such as `npm start`.
  */
-const sameKeyMs = 500;
+const duplicateSignalWindowMs = 500;
 
 export function listenForShutdownSignals({ process, nowMs }: Environment = thisProcess): ShutdownSignal {
   let requestedMs: number | null = null;
@@ -25,7 +25,7 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
   };
   const receive = (): void => {
     // A second signal exits without stopping the brokers. They exit on their own when their IPC channel closes.
-    if (requestedMs !== null && nowMs() - requestedMs > sameKeyMs) process.exit(130);
+    if (requestedMs !== null && nowMs() - requestedMs > duplicateSignalWindowMs) process.exit(130);
     now();
   };
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

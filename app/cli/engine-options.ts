@@ -29,9 +29,12 @@ import { UsageError } from './usage.ts';
  * follows:
  * - with --ephemeral, a new temporary directory
  * - for a project file that sets a name, $HIGHWATER_DATA or else that project's own directory
- * - otherwise `keptDir`
+ * - otherwise `persistentDir`
  */
-export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
+export function parseEngineOptions(
+  parsed: ParsedArguments,
+  persistentDir: string,
+): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
   const brokers = integerOption(parsed, 'brokers');
   const racks = parseRacks(parsed);
@@ -58,7 +61,7 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
     certificates: { hosts: advertise === undefined ? hosts : [advertise, ...hosts] },
     configs: parseConfigOptions(parsed),
     firstTopics: { topics: topics(parsed), offsetsTopic: parsed.values['offsets-topic'] === true },
-    onBrokerEnd: reportBrokerEnd,
+    onBrokerEnd: reportBrokerExit,
     ephemeral,
   };
   const { disk } = nodeRuntime();
@@ -66,14 +69,15 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
   if (file === '') throw new UsageError('--file needs a project file, but the value is empty');
   const project = file === undefined ? null : readProject(disk, file);
   const name = project?.name ?? null;
-  const ownDir = name === null ? keptDir : resolveDataDir(parsed, join(resolveWorkspacesDir(dirname(keptDir)), name));
+  const ownDir =
+    name === null ? persistentDir : resolveDataDir(parsed, join(resolveWorkspacesDir(dirname(persistentDir)), name));
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir =
     stringOption(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : ownDir;
   return project === null ? { dataDir, ...options } : mergeProjectOptions(disk, { dataDir, ...options }, project);
 }
 
-function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): void {
+function reportBrokerExit({ brokerId, message, advice }: UnexpectedBrokerExit): void {
   console.error(`highwater: ${message}\n  ${advice}; start it again with: highwater broker start ${brokerId}`);
 }
 

@@ -1,13 +1,13 @@
 // Returns a client for a cluster hosted in this process. Its requests are validated in the same way as those from the
 // UI.
 
-import { refusalToClusterError } from '../../main/cluster/cluster-error.ts';
+import { errorResponseToClusterError } from '../../main/cluster/cluster-error.ts';
 import { ContractClient } from '../../main/contract/client.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import { openSession, singleClusterAppApi, type EngineApi } from '../../main/contract/host.ts';
 
 export function connectInProcess(api: EngineApi): Bridge {
-  const client = new ContractClient((message) => session.receive(message), refusalToClusterError);
+  const client = new ContractClient((message) => session.receive(message), errorResponseToClusterError);
   const session = openSession(singleClusterAppApi(api), (message) => client.receive(message));
   return client;
 }

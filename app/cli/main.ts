@@ -71,7 +71,7 @@ async function runCommand(argv: string[]): Promise<number> {
 
 declare const __HIGHWATER_VERSION__: string;
 
-function refuse(error: unknown): void {
+function reportError(error: unknown): void {
   if (error instanceof UsageError) {
     console.error(formatUsageError(error, process.argv[2]));
     process.exitCode = 2;
@@ -86,7 +86,7 @@ function refuse(error: unknown): void {
 }
 
 /** Waits for the output to be flushed. A pipe buffers only 64 KB, and exiting would drop the rest. */
-function written(): Promise<unknown> {
+function flushOutput(): Promise<unknown> {
   return Promise.all([process.stdout, process.stderr].map((each) => new Promise((done) => each.write('', done))));
 }
 
@@ -102,6 +102,6 @@ process.stdout.on('error', (error: Error) => {
 
 // Exit explicitly, because a client library may still hold sockets and timers for a cluster that has stopped.
 void main(process.argv.slice(2))
-  .catch(refuse)
-  .then(written)
+  .catch(reportError)
+  .then(flushOutput)
   .then(() => process.exit(isOutputLost && !process.exitCode ? 1 : process.exitCode));

@@ -15,7 +15,7 @@ import {
 import type { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
 import { formatTable } from './output/table.ts';
 
-type Place = { readonly bootstrap: string; readonly dataDir: string; readonly seed: number };
+type IncidentClusterInfo = { readonly bootstrap: string; readonly dataDir: string; readonly seed: number };
 
 const marksShown = 8;
 
@@ -46,7 +46,7 @@ export class OnCallPrompt {
   }
 
   /** Prints the introduction and starts reading commands from standard input. */
-  open(onCall: OnCallSession, { bootstrap, dataDir, seed }: Place): void {
+  open(onCall: OnCallSession, { bootstrap, dataDir, seed }: IncidentClusterInfo): void {
     this.serve(onCall);
     const { topic, client } = onCall.view().places;
     this.#print(`

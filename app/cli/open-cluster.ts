@@ -72,7 +72,7 @@ export async function openTarget(
     // data directory.
     path: null,
   }).catch((error: unknown) => {
-    throw forTerminal(error, target);
+    throw withCliAdvice(error, target);
   });
   const client = connectInProcess(cluster.api());
   return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
@@ -88,7 +88,7 @@ function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
  * Replaces the advice of a CLUSTER_UNREACHABLE error with a command to run, because the default advice refers to the
  * app's screens. Other errors are returned unchanged.
  */
-function forTerminal(error: unknown, target: ClusterTarget): unknown {
+function withCliAdvice(error: unknown, target: ClusterTarget): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
   const advice =
     target.kind === 'local'

@@ -29,12 +29,12 @@ export function parseDeepLink(link: string): DeepLink | null {
   const isScreen = (name: string | undefined) => screenDefinitions.some((screen) => screen.name === name);
   const [first, ...rest] = segments;
   if (first === undefined) return { cluster: null, hash: '#/cluster' };
-  const named = !isScreen(first) || isScreen(rest[0]);
-  if (named && !clusterPattern.test(first)) return null;
-  const route = named ? rest : segments;
+  const hasClusterName = !isScreen(first) || isScreen(rest[0]);
+  if (hasClusterName && !clusterPattern.test(first)) return null;
+  const route = hasClusterName ? rest : segments;
   if (route.length > 0 && !isScreen(route[0])) return null;
   const path = route.length === 0 ? ['cluster'] : route;
-  return { cluster: named ? first : null, hash: `#/${path.map(encodeURIComponent).join('/')}${url.search}` };
+  return { cluster: hasClusterName ? first : null, hash: `#/${path.map(encodeURIComponent).join('/')}${url.search}` };
 }
 
 /** Finds a deep link among command-line arguments, which is how Windows and Linux deliver it. */

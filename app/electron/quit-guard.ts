@@ -24,27 +24,27 @@ export class QuitGuard {
   readonly #options: QuitGuardOptions;
   #phase: 'running' | 'asking' | 'stopping' | 'stopped' = 'running';
   /** True while the windows close after "Keep running", so that closing the last one does not prompt again. */
-  #closingKept = false;
+  #isClosingToTray = false;
 
   constructor(options: QuitGuardOptions) {
     this.#options = options;
     app.on('before-quit', (event) => {
       if (this.#phase === 'stopped') return;
       event.preventDefault();
-      if (this.#phase === 'running') this.#report(this.#decide());
+      if (this.#phase === 'running') this.#exitOnFailure(this.#decide());
     });
   }
 
   /** Handles the closing of the last window. On macOS, apps keep running without a window. */
   onAllWindowsClosed(): void {
     if (process.platform === 'darwin' || this.#phase === 'stopping') return;
-    if (this.#closingKept) this.#closingKept = false;
+    if (this.#isClosingToTray) this.#isClosingToTray = false;
     else if (this.#options.settings.quit !== 'keep') app.quit();
   }
 
   /** Quits without prompting. Used for signals and the end of the login session, when the user cannot respond. */
   quitUnattended(): void {
-    if (this.#phase === 'running' || this.#phase === 'asking') this.#report(this.#stop());
+    if (this.#phase === 'running' || this.#phase === 'asking') this.#exitOnFailure(this.#stop());
   }
 
   async #decide(): Promise<void> {
@@ -63,7 +63,7 @@ export class QuitGuard {
       // A saved "keep running" choice applies only when the last window is closed. If it also applied to the Quit
       // command, the user could never quit the app.
       if (checkboxChecked) settings.rememberQuit('keep');
-      this.#closingKept = BrowserWindow.getAllWindows().length > 0;
+      this.#isClosingToTray = BrowserWindow.getAllWindows().length > 0;
       return this.#options.onKept();
     }
     this.#options.onCancelled();
@@ -76,7 +76,7 @@ export class QuitGuard {
     app.quit();
   }
 
-  #report(work: Promise<void>): void {
+  #exitOnFailure(work: Promise<void>): void {
     work.catch((error: unknown) => {
       console.error(error);
       app.exit(1);

@@ -30,7 +30,7 @@ export class DesktopShell {
   readonly #workspaces: Workspaces;
   readonly #settings: ShellSettings;
   readonly #windows: AppWindows;
-  readonly #watch: ClusterStatusTracker;
+  readonly #statusTracker: ClusterStatusTracker;
   readonly #tray: ClusterTray;
   readonly #guard: QuitGuard;
   readonly #updates = new AppUpdates(({ url, ...content }) =>
@@ -59,13 +59,13 @@ export class DesktopShell {
       },
       onSessionEnd: () => this.#guard.quitUnattended(),
     });
-    this.#watch = new ClusterStatusTracker(engine.view());
+    this.#statusTracker = new ClusterStatusTracker(engine.view());
     const actions = this.#actions();
     this.#tray = new ClusterTray({
       iconDir: join(distDir, 'electron', 'tray'),
       // The tray always shows the default cluster, so its actions apply to that cluster too.
       actions: { ...actions, ...this.#clusterActions(() => homeId) },
-      status: this.#watch.status(),
+      status: this.#statusTracker.status(),
     });
     this.#guard = new QuitGuard({
       settings,
@@ -112,7 +112,7 @@ export class DesktopShell {
   #clusterActions(shownId: () => string): ReturnType<typeof createClusterMenuActions> {
     return createClusterMenuActions(() => {
       const workspace = this.#workspaces.list().workspaces.find(({ id }) => id === shownId()) ?? null;
-      return { workspace, lastBootstrap: workspace?.isHome === true ? this.#watch.status().bootstrap : null };
+      return { workspace, lastBootstrap: workspace?.isHome === true ? this.#statusTracker.status().bootstrap : null };
     });
   }
 
@@ -147,8 +147,8 @@ export class DesktopShell {
     });
     new WorkspaceAlerts(this.#workspaces, (alert) => this.#notifyIfUnfocused(alert));
     this.#workspaces.subscribe('cluster.delta', null, (delta) => {
-      this.#watch.apply(delta);
-      const status = this.#watch.status();
+      this.#statusTracker.apply(delta);
+      const status = this.#statusTracker.status();
       this.#tray.update(status);
       this.#setTitles();
     });
@@ -160,7 +160,7 @@ export class DesktopShell {
 
   #setTitles(): void {
     const { workspaces } = this.#workspaces.list();
-    const home = `Highwater: cluster ${formatClusterStatus(this.#watch.status())}`;
+    const home = `Highwater: cluster ${formatClusterStatus(this.#statusTracker.status())}`;
     this.#windows.setTitles((id) => {
       const workspace = workspaces.find((each) => each.id === id);
       return workspace === undefined || workspace.isHome ? home : workspaceTitle(workspace);

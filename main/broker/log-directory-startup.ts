@@ -46,7 +46,7 @@ export function openLogDirectories(options: LogDirectoriesOptions): LogDirectori
   try {
     return new LogDirectories(directories, offlinePaths);
   } catch (error) {
-    if (error instanceof LogDirectoryError) throw refusal(error);
+    if (error instanceof LogDirectoryError) throw toStartupError(error);
     throw error;
   }
 }
@@ -94,7 +94,7 @@ function openOne(options: LogDirectoriesOptions, path: string, environment: LogE
       ...(environment === null ? {} : { environment }),
     });
   } catch (error) {
-    if (error instanceof LogDirectoryError) throw refusal(error);
+    if (error instanceof LogDirectoryError) throw toStartupError(error);
     if (!(error instanceof DiskError)) throw error;
     const advice = 'pass a writable directory to --data';
     throw new StartupError(`log directory ${path}: ${error.message}`, advice, error);
@@ -109,7 +109,7 @@ function cleanerSettings(settings: BrokerSettings, image: MetadataImage): Cleane
   };
 }
 
-function refusal(error: LogDirectoryError): StartupError {
+function toStartupError(error: LogDirectoryError): StartupError {
   const advice = 'pass this cluster’s directory, or a new one, to --data';
   return new StartupError(error.message, advice, error);
 }

@@ -36,12 +36,12 @@ import type { BrokerCounters, GroupReport, ReplicaReport } from './contract.ts';
 import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
-import { wrapRoutesForLoggerLevels } from './handlers/config-changes.ts';
+import { wrapRouteForLoggerLevels } from './handlers/config-changes.ts';
 import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { wrapRoutesWithErrorFaults } from './error-faults/failing-routes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
 import { collectGroupMetrics } from './metrics/group-readings.ts';
-import type { MBeanReadings } from './metrics/mbean-readings.ts';
+import type { MBeanSampleCollector } from './metrics/mbean-readings.ts';
 import { collectReplicaMetrics } from './metrics/replica-readings.ts';
 import { DirectoryAssignmentSender } from './registration/directory-assignments.ts';
 import { createHighWatermarkLookup } from './reporting/partition-ends.ts';
@@ -292,7 +292,7 @@ export class BrokerServices {
    * levels.
    */
   withLoggerLevels(routes: readonly Route[]): Route[] {
-    return routes.map((each) => wrapRoutesForLoggerLevels(each, this.#handlers));
+    return routes.map((each) => wrapRouteForLoggerLevels(each, this.#handlers));
   }
 
   controllerListenerRoutes(): Route[] {
@@ -345,7 +345,7 @@ export class BrokerServices {
    * Adds this broker's metrics to `readings` for `/metrics`. The generator yields between steps, so that the caller can
    * let other work run.
    */
-  *readMetrics(readings: MBeanReadings): Generator<void> {
+  *readMetrics(readings: MBeanSampleCollector): Generator<void> {
     yield* collectReplicaMetrics(readings, this.#replicas, this.#options.loader.image);
     collectGroupMetrics(readings, this.#groups.counts());
     this.#clientMetrics.read(readings);

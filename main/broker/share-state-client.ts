@@ -108,13 +108,13 @@ export class ShareStateClient implements ShareStateStore {
 
   /**
    * Sends one request per partition, because each may have a different coordinator. If a partition gets no result from
-   * its coordinator, `absent` supplies the fields of its error result.
+   * its coordinator, `errorDefaults` supplies the fields of its error result.
    */
   async #send<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     { groupId, topics }: RequestShape<Partition>,
     local: (request: RequestShape<Partition>) => Promise<Writable<ResponseShape<R>>>,
-    absent?: Omit<R, keyof Row>,
+    errorDefaults?: Omit<R, keyof Row>,
   ): Promise<ResponseShape<R>> {
     const results = topics.map(async ({ topicId, partitions }) => ({
       topicId,
@@ -124,7 +124,7 @@ export class ShareStateClient implements ShareStateStore {
           const { partition } = each;
           const key = { groupId, topicId, partition };
           const outcome = await this.#retry(() => this.#once(api, key, request, local));
-          return typeof outcome === 'number' ? { ...absent, ...failed(partition, outcome) } : outcome;
+          return typeof outcome === 'number' ? { ...errorDefaults, ...failed(partition, outcome) } : outcome;
         }),
       ),
     }));

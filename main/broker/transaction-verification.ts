@@ -113,13 +113,13 @@ export class TransactionVerification {
       found = targets.map((target) => start(producer, operation, target));
       // A partition must be verified again if its verification guard changed while the coordinator was being queried.
       // This happens when the previous transaction's marker is appended in the meantime.
-      const isFresh = ({ guard }: PartitionVerificationResult, index: number): boolean =>
+      const hasNewGuard = ({ guard }: PartitionVerificationResult, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);
-      if (!isOpen && (shouldRetry || (!isTooLate && found.some(isFresh)))) continue;
+      if (!isOpen && (shouldRetry || (!isTooLate && found.some(hasNewGuard)))) continue;
       return found.map((verification, index): PartitionVerificationResult => {
         if (verification.guard === null) return verification;
-        if (isFresh(verification, index)) return { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS, guard: null };
+        if (hasNewGuard(verification, index)) return { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS, guard: null };
         const name = targets[index]?.partition.name ?? '';
         const code = typeof codes === 'number' ? codes : (codes.get(name) ?? ErrorCode.NONE);
         return code === ErrorCode.NONE ? verification : { errorCode: code, guard: null };
@@ -269,13 +269,13 @@ function codesOf(topics: TopicResults, operation: TransactionVerificationMode): 
   const codes = new Map<string, number>();
   for (const { name, resultsByPartition } of topics) {
     for (const { partitionIndex, partitionErrorCode } of resultsByPartition) {
-      codes.set(partitionName(name, partitionIndex), knownCode(partitionErrorCode, operation));
+      codes.set(partitionName(name, partitionIndex), toProducerErrorCode(partitionErrorCode, operation));
     }
   }
   return codes;
 }
 
-function knownCode(code: number, operation: TransactionVerificationMode): number {
+function toProducerErrorCode(code: number, operation: TransactionVerificationMode): number {
   // Translate PRODUCER_FENCED, because producers expect INVALID_PRODUCER_EPOCH in a Produce response.
   if (code === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
   if (code === ErrorCode.TRANSACTION_ABORTABLE && operation === 'verify') return ErrorCode.INVALID_TXN_STATE;

@@ -14,7 +14,7 @@ export class ClusterError extends Error {
   }
 }
 
-export const refusalToClusterError = ({ code, message, advice }: ErrorResponse) =>
+export const errorResponseToClusterError = ({ code, message, advice }: ErrorResponse) =>
   new ClusterError(code, message, advice);
 
 /**

@@ -52,7 +52,7 @@ export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: Co
  * Combines newly entered secrets with the saved ones. Throws ClusterError if a saved secret would be sent to a
  * different address than it was saved for. The user must then enter the secret again.
  */
-export function resolveConnectAccess(
+export function mergeSavedConnectSecrets(
   settings: ConnectSettings,
   given: { readonly [Name in keyof ConnectSecrets]?: string | null | undefined },
   saved: ConnectAccess | null,

@@ -1,6 +1,6 @@
 // Tests each worker address of a Connect cluster. For an address that fails, the result says which setting to fix.
 
-import type { ConnectCheck } from '../contract/connect-views.ts';
+import type { ConnectWorkerTestResult } from '../contract/connect-views.ts';
 import { explainUnreachable } from '../registry/client/registry-causes.ts';
 import { NetworkError } from '../runtime/runtime.ts';
 import { ConnectClient, workerAddress, type ConnectOptions } from './connect-client.ts';
@@ -13,13 +13,13 @@ const timeoutMs = 8000;
  * Checks each worker address and returns one result per address. Throws ClusterError if the settings are invalid or no
  * OAuth token can be obtained.
  */
-export function testConnectWorkers(options: ConnectOptions): Promise<readonly ConnectCheck[]> {
+export function testConnectWorkers(options: ConnectOptions): Promise<readonly ConnectWorkerTestResult[]> {
   const client = new ConnectClient(options);
   return Promise.all(client.endpoint.urls.map((url) => check(client, url)));
 }
 
-async function check(client: ConnectClient, url: URL): Promise<ConnectCheck> {
-  const failed = ({ message, advice }: { message: string; advice: string | null }): ConnectCheck => ({
+async function check(client: ConnectClient, url: URL): Promise<ConnectWorkerTestResult> {
+  const failed = ({ message, advice }: { message: string; advice: string | null }): ConnectWorkerTestResult => ({
     url: workerAddress(url),
     isOk: false,
     message: advice === null ? message : `${message}: ${advice}`,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildAclEntries, type AclRequest } from './acl-purposes.ts';
 
-const wish: AclRequest = {
+const baseRequest: AclRequest = {
   purpose: 'produce',
   principal: 'alice',
   host: '',
@@ -12,7 +12,7 @@ const wish: AclRequest = {
   single: { operation: 'Delete', resourceType: 'topic', permission: 'deny' },
 };
 const lines = (change: Partial<AclRequest>): readonly string[] =>
-  buildAclEntries({ ...wish, ...change }).map(
+  buildAclEntries({ ...baseRequest, ...change }).map(
     ({ principal, host, operation, resourceType, resourceName, patternType }) =>
       `${principal} from ${host}: ${operation} on ${resourceType} ${resourceName} (${patternType})`,
   );
@@ -48,7 +48,7 @@ test('treats the name * as a literal wildcard, never as a prefix', () => {
 
 test('allows or denies a single operation on any resource type', () => {
   const single = { operation: 'Alter', resourceType: 'cluster', permission: 'allow' } as const;
-  expect(buildAclEntries({ ...wish, purpose: 'single', isPrefix: true })).toMatchObject([
+  expect(buildAclEntries({ ...baseRequest, purpose: 'single', isPrefix: true })).toMatchObject([
     { operation: 'Delete', resourceName: 'orders', patternType: 'prefixed', permission: 'deny' },
   ]);
   expect(lines({ purpose: 'single', single, isPrefix: true })).toEqual([

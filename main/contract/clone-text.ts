@@ -23,7 +23,7 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
 }
 
 /** Formats a note about how a clone differs from its source, followed by up to `subjectsMax` of the affected names. */
-export function describeNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
+export function describeCloneNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
   if (subjects.length === 0) return text;
   const hidden = subjects.length - subjectsMax;
   const rest = hidden > 0 ? ` and ${hidden.toLocaleString('en-US')} more` : '';

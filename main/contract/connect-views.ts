@@ -16,7 +16,7 @@ export type ConnectSecrets = {
 export type ConnectAccess = { readonly settings: ConnectSettings; readonly secrets: ConnectSecrets };
 
 /** The result of testing one address. */
-export type ConnectCheck = {
+export type ConnectWorkerTestResult = {
   readonly url: string;
   readonly isOk: boolean;
   readonly message: string;

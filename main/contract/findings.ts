@@ -45,7 +45,7 @@ export type Finding = {
   readonly title: string;
   /** The effect on clients and data, in complete sentences. */
   readonly consequence: string;
-  readonly affected: Affected;
+  readonly affected: AffectedResources;
   /** The evidence, with one line for each affected topic, group or broker. */
   readonly details: readonly string[];
   /** An outage that demonstrates the finding, or null if the finding is not about an outage. */
@@ -53,7 +53,7 @@ export type Finding = {
   readonly fix: Fix;
 };
 
-export type Affected = {
+export type AffectedResources = {
   readonly topics: readonly string[];
   /** The affected partitions, as `topic-partition`. Empty if the finding is about topic settings. */
   readonly partitions: readonly string[];
@@ -91,7 +91,7 @@ export type FixAction =
     };
 
 /** Data that could not be read, and the checks that are incomplete as a result. */
-export type NotChecked = {
+export type UncheckedData = {
   /**
    * The kind of missing data, such as `topic-settings`. Several entries can have the same id if their reasons differ.
    */
@@ -110,7 +110,7 @@ export type CheckReport = {
   readonly shape: ClusterShape;
   /** The findings, most severe first. */
   readonly findings: readonly Finding[];
-  readonly notChecked: readonly NotChecked[];
+  readonly notChecked: readonly UncheckedData[];
   /** The checks that ran completely and found nothing. */
   readonly passed: readonly CheckId[];
 };

@@ -66,7 +66,7 @@ export function groupReadOffset(partition: GroupPartitionView): number | null {
  * Whether the partition's lag is unknown, which also makes the group's total lag unknown. Returns false for an empty
  * partition without a committed offset, because it cannot have any lag.
  */
-export function isLagMissing(partition: GroupPartitionView): boolean {
+export function hasUnknownLag(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;
   const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
   return groupReadOffset(partition) !== null || !isEmpty;
@@ -102,11 +102,11 @@ export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommitt
     (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
   );
   warn(
-    (each) => isLagMissing(each) && groupReadOffset(each) === null,
+    (each) => hasUnknownLag(each) && groupReadOffset(each) === null,
     (names) => `The lag is incomplete: the group has no offset for ${names}.`,
   );
   warn(
-    (each) => isLagMissing(each) && groupReadOffset(each) !== null && each.isBeyondEnd !== true,
+    (each) => hasUnknownLag(each) && groupReadOffset(each) !== null && each.isBeyondEnd !== true,
     (names) => `The lag is incomplete: the cluster did not report current offsets for ${names}.`,
   );
   if (uncommittedPartitions > 0) {

@@ -7,7 +7,7 @@ export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-onc
 export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
 /** The faults that a probe can inject at one of the program's requests. */
-export const disturbances = [
+export const probeFaultKinds = [
   'kill',
   'drop',
   'late',
@@ -21,7 +21,7 @@ export const disturbances = [
   'error',
   'fatal',
 ] as const;
-export type Disturbance = (typeof disturbances)[number];
+export type Disturbance = (typeof probeFaultKinds)[number];
 
 /**
  * One trial of a probe: a fault injected at one kind of request. With `before`, the fault is injected before the broker
@@ -62,7 +62,7 @@ export type RecordOutcome = {
 };
 
 /** The history of one lost record. Times are counted from the moment at which the record was sent. */
-export type LostRecordStory = {
+export type LostRecordHistory = {
   readonly id: string;
   /** The input topic. It is empty if the record was passed to the program by the probe's `send` command. */
   readonly topic: string;
@@ -111,7 +111,7 @@ export type ProbeMomentResult = {
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
   /** The history of one lost record. Absent if no record was lost, and in older reports. */
-  readonly story?: LostRecordStory;
+  readonly story?: LostRecordHistory;
   /** The `cause` of the ProbeFinding that explains this result, or null if there is none. */
   readonly cause: string | null;
 };

@@ -57,8 +57,8 @@ export function describeThrottling({ throttledMs }: ReadWarnings): string | null
   return `A quota slows this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
 }
 
-export function formatReadWarnings(obstacles: ReadWarnings): string {
-  return [...describeReadGaps(obstacles), describeThrottling(obstacles) ?? []].flat().join(' ');
+export function formatReadWarnings(accumulatedWarnings: ReadWarnings): string {
+  return [...describeReadGaps(accumulatedWarnings), describeThrottling(accumulatedWarnings) ?? []].flat().join(' ');
 }
 
 function sizeOf({ fromOffset, toOffset }: ReadGap): number {

@@ -17,7 +17,7 @@ import type { Bridge } from './contract.ts';
 import type { SchemaForReading } from './endpoints/schemas.ts';
 
 /** The maximum number of cached schema lookups. */
-const referencesMax = 1000;
+const cachedLookupsMax = 1000;
 
 /** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
 export async function listSubjects(request: Bridge['request']): Promise<readonly string[]> {
@@ -73,7 +73,7 @@ export class SchemaIdCheck {
     const known = this.#schemas.get(key);
     if (known !== undefined) return known;
     const schema = await this.#request('schemas.resolve', { subject, reference });
-    if (this.#schemas.size < referencesMax) this.#schemas.set(key, schema);
+    if (this.#schemas.size < cachedLookupsMax) this.#schemas.set(key, schema);
     return schema;
   }
 }

@@ -40,7 +40,7 @@ type TranslatorOptions = {
 type Translation = number | string | null;
 type Registered = { readonly id: number; readonly version: number };
 
-const rememberedMax = 1000;
+const cacheEntriesMax = 1000;
 const noRegistry = 'no-registry';
 
 export class SchemaTranslator {
@@ -68,14 +68,14 @@ export class SchemaTranslator {
         this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
       }
       if (!this.#hasTargetRegistry) return record;
-      const schema = await remembered(this.#sourceSchemas, key, async () => {
+      const schema = await getOrLoad(this.#sourceSchemas, key, async () => {
         const found = await resolve(source, part, reference);
         return found === noRegistry ? null : found;
       });
       const lookup =
         schema === null ? ({ status: 'unknown', reason: '' } as const) : ({ status: 'found', schema } as const);
       if (isInt64Key({ topic: source.topic, part, bytes, header }, lookup)) continue;
-      const id = await remembered(this.#translations, key, () => this.#translateReference(part, reference, schema));
+      const id = await getOrLoad(this.#translations, key, () => this.#translateReference(part, reference, schema));
       if (typeof id === 'string') return `the ${part} ${id}`;
       if (id !== null) result = withSchemaId(result, part, id);
     }
@@ -178,11 +178,11 @@ async function resolve(
   }
 }
 
-async function remembered<Value>(known: Map<string, Value>, key: string, load: () => Promise<Value>): Promise<Value> {
+async function getOrLoad<Value>(known: Map<string, Value>, key: string, load: () => Promise<Value>): Promise<Value> {
   const cached = known.get(key);
   if (cached !== undefined) return cached;
   const value = await load();
-  if (known.size >= rememberedMax) known.clear();
+  if (known.size >= cacheEntriesMax) known.clear();
   known.set(key, value);
   return value;
 }

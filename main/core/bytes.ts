@@ -33,10 +33,10 @@ export function encodeHex(bytes: Uint8Array): string {
     digits[2 * at] = hexDigits[byte >> 4] ?? 0;
     digits[2 * at + 1] = hexDigits[byte & 0xf] ?? 0;
   }
-  return wholeTexts.decode(digits);
+  return strictUtf8Decoder.decode(digits);
 }
 
-const wholeTexts = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const strictUtf8Decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
  * Decodes UTF-8, or returns null if it is invalid. A byte-order mark is kept, so that the text round-trips. With
@@ -44,7 +44,7 @@ const wholeTexts = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
  */
 export function decodeUtf8(bytes: Uint8Array, isCut = false): string | null {
   try {
-    if (!isCut) return wholeTexts.decode(bytes);
+    if (!isCut) return strictUtf8Decoder.decode(bytes);
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: true });
   } catch {
     return null;

@@ -27,20 +27,20 @@ export type NumericFaultParameter = ParameterBase<number | null> & {
   /** The parameter's name in out-of-range error messages. */
   readonly name: string;
 };
-type TextAmount<T> = ParameterBase<T> & { readonly form: 'text'; readonly placeholder: string };
-type WordAmount<T> = ParameterBase<T> & { readonly form: 'word'; readonly words: readonly T[] };
-type WordsAmount<T> = ParameterBase<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
+type TextParameter<T> = ParameterBase<T> & { readonly form: 'text'; readonly placeholder: string };
+type ChoiceParameter<T> = ParameterBase<T> & { readonly form: 'word'; readonly words: readonly T[] };
+type ChoiceListParameter<T> = ParameterBase<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
 
-type AmountFor<T> = [T] extends [number | null]
+type ParameterFor<T> = [T] extends [number | null]
   ? NumericFaultParameter
   : [T] extends [readonly (infer Word)[]]
-    ? WordsAmount<Word>
+    ? ChoiceListParameter<Word>
     : [string] extends [T]
-      ? TextAmount<T>
-      : WordAmount<T>;
+      ? TextParameter<T>
+      : ChoiceParameter<T>;
 
 export type FaultParameter =
-  NumericFaultParameter | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
+  NumericFaultParameter | TextParameter<string | null> | ChoiceParameter<string> | ChoiceListParameter<string>;
 
 /** The phrases that describe the target of a drill step. */
 type StepPhrases = {
@@ -61,7 +61,7 @@ type FaultKindRow<F extends Fault> = {
   /** Describes the effect, for the help text and docs/FAULTS.md. */
   readonly does: string;
   readonly amounts: {
-    readonly [Name in keyof FaultParameters<F>]-?: AmountFor<Exclude<FaultParameters<F>[Name], undefined>>;
+    readonly [Name in keyof FaultParameters<F>]-?: ParameterFor<Exclude<FaultParameters<F>[Name], undefined>>;
   };
   /** If true, the user must give at least one of the fault's optional parameters. */
   readonly needsOne?: boolean;

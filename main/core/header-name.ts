@@ -8,8 +8,8 @@ const escaped = /[\udc80-\udcff]/gu;
 const characterBytesMax = 4;
 
 export function decodeHeaderName(bytes: Uint8Array): string {
-  const whole = decodeUtf8(bytes);
-  if (whole !== null) return whole;
+  const validUtf8Name = decodeUtf8(bytes);
+  if (validUtf8Name !== null) return validUtf8Name;
   let name = '';
   for (let at = 0; at < bytes.length;) {
     const [character, length] = characterAt(bytes, at);

@@ -7,9 +7,9 @@ export function isHighwaterClientId(clientId: string | null): boolean {
   return clientId !== null && ownClients.test(clientId);
 }
 
-const rehearsals = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
+const drillOrLabNamePattern = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
 
 /** Whether a topic or group was created by a drill, a lab or a producer benchmark, judging by its name. */
 export function isDrillOrLabResource(name: string): boolean {
-  return rehearsals.test(name);
+  return drillOrLabNamePattern.test(name);
 }

@@ -20,7 +20,7 @@ import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
 import { Messages } from '../cluster/messages/messages.ts';
-import type { SchemaSource } from '../cluster/messages/schema-cache.ts';
+import type { SchemaRegistryProvider } from '../cluster/messages/schema-cache.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { ReplicaLogHandlers } from '../cluster/topics/replica-logs.ts';
@@ -35,7 +35,7 @@ export type ClusterEndpointServicesOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
-  readonly registry: SchemaSource;
+  readonly registry: SchemaRegistryProvider;
   onSample(sample: ClusterSample): void;
   onViewChange(): void;
   onGroupAlert(alert: GroupAlert): void;

@@ -132,7 +132,7 @@ export class Engine implements HostedCluster {
         read: () => this.directory.readCordons(),
         write: (record) => this.directory.writeCordons(record),
       },
-      onProcess: () => this.#writeRunning(),
+      onProcess: () => this.#writeRunningFile(),
       onChange: (fleet) => {
         this.supervisor.view.setFacts({ fleet });
         this.#publisher.changed();
@@ -253,7 +253,7 @@ export class Engine implements HostedCluster {
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
     // Write the pids of the newly spawned broker processes to running.json.
-    this.#writeRunning();
+    this.#writeRunningFile();
     this.#services.start();
     const [started] = await Promise.all([
       starting,
@@ -263,7 +263,7 @@ export class Engine implements HostedCluster {
     await ensureScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
     await this.#applyProject();
     await createStartupTopics(this.#runtime, this.#endpoints, this.#firstTopics);
-    await this.#restoreLeftoverQuotas();
+    await this.#revertLeftoverChanges();
     return started;
   }
 
@@ -365,7 +365,7 @@ export class Engine implements HostedCluster {
 
   setUiUrl(url: string): void {
     this.#uiUrl = url;
-    this.#writeRunning();
+    this.#writeRunningFile();
   }
 
   view(): ClusterView {
@@ -443,7 +443,7 @@ export class Engine implements HostedCluster {
           return null;
         },
         ...createFaultHandlers(supervisor),
-        'fault.clearAll': () => this.#clearKnownFaults(),
+        'fault.clearAll': () => this.#clearVisibleFaults(),
       },
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
     };
@@ -466,28 +466,28 @@ export class Engine implements HostedCluster {
    * Clears the faults that the user can see. The hidden faults of an incident that the user is diagnosing stay active
    * and hidden.
    */
-  async #clearKnownFaults(): Promise<{ readonly cleared: number }> {
+  async #clearVisibleFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#publisher.faults().map(({ id }) => id);
     await this.supervisor.replaceFaults(known, []);
     return { cleared: known.length };
   }
 
   async #started(starting: Promise<void>): Promise<void> {
-    this.#writeRunning();
+    this.#writeRunningFile();
     await starting;
-    await this.#restoreLeftoverQuotas();
+    await this.#revertLeftoverChanges();
   }
 
   /**
    * Reverts the cordoned log directories of an interrupted broker removal, and the quotas of an interrupted drill. If
    * that fails, it is retried at the next start.
    */
-  async #restoreLeftoverQuotas(): Promise<void> {
+  async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);
     await this.#drills.restoreLeftoverQuotas().catch(() => undefined);
   }
 
-  #writeRunning(): void {
+  #writeRunningFile(): void {
     this.directory.writeRunning({
       supervisorPid: nodeProcesses().pid,
       controlPort: this.#control?.port ?? 0,

@@ -2,7 +2,7 @@
 // processes.
 
 import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.ts';
-import type { SchemaSource } from '../cluster/messages/schema-cache.ts';
+import type { SchemaRegistryProvider } from '../cluster/messages/schema-cache.ts';
 import type { SchemaKind } from '../contract/endpoints/schemas.ts';
 import type { ProgramPlan } from './program/program-plan.ts';
 import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
@@ -41,7 +41,7 @@ export type ProgramSetup = {
    * each input topic.
    */
   prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
-  readonly registry: SchemaSource;
+  readonly registry: SchemaRegistryProvider;
 };
 
 export type DrillEnvironment = {

@@ -141,9 +141,9 @@ export const mutations: readonly SourceMutation[] = [
     name: 'transaction-marker-lost',
     bug: 'a transaction marker counts as written when its request got no response',
     file: 'main/broker/coordinators/transaction/transaction-markers.ts',
-    from: 'for (const part of sent) this.#later(part);',
+    from: 'for (const part of sent) this.#retryLater(part);',
     to: `for (const { job, partitions } of sent) {
-        for (const [topic, ids] of partitions) for (const id of ids) done(job, topic, id);
+        for (const [topic, ids] of partitions) for (const id of ids) removeFromRemaining(job, topic, id);
         this.#completeIfDone(job);
       }`,
   },

@@ -7,7 +7,7 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
 import type { ClientHistory, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
-import { isLossExcused, mayHaveLostRecords } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
+import { isLossPermitted, mayHaveLostRecords } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
 import {
   ClientFleet,
   copiersGroupName,
@@ -381,7 +381,7 @@ class SeedRun {
       const firstRead = reads.find((event) => event.type === 'read' && (event.highWatermark ?? 0) >= offset);
       if (firstRead?.type === 'read') {
         const { atMs, leaderEpoch } = firstRead;
-        if (isLossExcused({ topic, partition, atMs, leaderEpoch }, this.#history.history)) continue;
+        if (isLossPermitted({ topic, partition, atMs, leaderEpoch }, this.#history.history)) continue;
       }
       this.#violation('position-lost', message);
     }

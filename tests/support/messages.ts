@@ -3,7 +3,7 @@
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';
-import { wholeRecordBytes } from '../../main/contract/endpoints/messages.ts';
+import { untruncatedPreviewBytes } from '../../main/contract/endpoints/messages.ts';
 import type { MessageRecord } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { messageToRecord } from '../../renderer/features/messages/message-parts.ts';
@@ -33,7 +33,7 @@ export async function readPartition(messages: MessageHandlers, topic: string): P
   let positions = [...begin.positions];
   for (let atEnd = false; !atEnd;) {
     const question = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
-    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: wholeRecordBytes };
+    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: untruncatedPreviewBytes };
     const answer = await messages['messages.read']({ ...question, ...limits });
     found.push(...answer.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
     positions = [...answer.positions];

@@ -1,7 +1,7 @@
 // `highwater cluster compare`: lists the differences between two clusters, which it only reads.
 
 import { statSync } from 'node:fs';
-import { describeComparison, describeNote } from '../../../main/contract/clone-text.ts';
+import { describeComparison, describeCloneNote } from '../../../main/contract/clone-text.ts';
 import type { ClusterComparison } from '../../../main/contract/comparison-views.ts';
 import { readAndCompare } from '../../../main/host/clone/compare-clusters.ts';
 import type { Requester } from '../../../main/host/clone/read-source.ts';
@@ -65,7 +65,7 @@ function formatComparison(comparison: ClusterComparison, names: ClusterNames): s
     first,
     second,
   ]);
-  const gaps = comparison.notCompared.map((gap) => `  ${gap.cluster} cluster: ${describeNote(gap)}`);
+  const gaps = comparison.notCompared.map((gap) => `  ${gap.cluster} cluster: ${describeCloneNote(gap)}`);
   return [
     `first   ${names.first}`,
     `second  ${names.second}`,

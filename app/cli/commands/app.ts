@@ -46,14 +46,14 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   });
   const open = (route = ''): (() => void) =>
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.oneTimeUrl()}${route}`);
-  let forgetEntry: () => void = () => undefined;
+  let removeRedirectFile: () => void = () => undefined;
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
       // Mark the default cluster as stopped, so that the user can start it from the app's list of clusters.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
-      forgetEntry = open('#/workspaces');
+      removeRedirectFile = open('#/workspaces');
       console.log(
         asJson
           ? JSON.stringify({ ...readyLineProcessFields(), uiUrl: ui.url })
@@ -65,7 +65,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     const started = workspaces.startHome();
     workspaces.setUiUrl(ui.url);
     void workspaces.resume();
-    forgetEntry = open();
+    removeRedirectFile = open();
     if (!asJson) console.log(`Highwater is at ${ui.url}`);
     const ready = await Promise.race([started, end.whenRequested.then(() => null)]);
     if (ready !== null) {
@@ -88,7 +88,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     if (!asJson) console.log('Shutting down…');
     return 0;
   } finally {
-    forgetEntry();
+    removeRedirectFile();
     await ui.close();
     await workspaces.close();
     end.release();

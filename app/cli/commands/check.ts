@@ -11,11 +11,11 @@ import {
 import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';
 import { notCheckedIds } from '../../../main/host/risks/check-report.ts';
 import {
-  judgeCheck,
-  judgeOutage,
+  computeCheckVerdict,
+  computeOutageVerdict,
   summarizeCheck,
   summarizeOutage,
-  type GuardVerdict,
+  type FailOnVerdict,
 } from '../../../main/host/risks/check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
 import { parseDurationMs } from '../../../main/rehearsal/drills/drill-values.ts';
@@ -30,7 +30,7 @@ import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
 /** The exit code for each verdict. Code 2 is skipped because it means a usage error. */
-const exitCodes: Readonly<Record<GuardVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
+const exitCodes: Readonly<Record<FailOnVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
@@ -44,7 +44,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const ignored = ignoredIds(parsed);
   const observeMs = observeOption(parsed);
   const reportPath = stringOption(parsed, 'report');
-  const finish = (summary: object, text: string, html: () => string, verdict: GuardVerdict | null): number => {
+  const finish = (summary: object, text: string, html: () => string, verdict: FailOnVerdict | null): number => {
     printResult(io, parsed, { ...summary, verdict }, text);
     if (reportPath !== undefined) writeFile(reportPath, html());
     if (verdict === 'incomplete') io.note(incompleteNote);
@@ -54,11 +54,11 @@ export async function run(args: string[], io = processConsole()): Promise<number
     const { name } = target;
     if (without.length > 0) {
       const outage = summarizeOutage(await client.request('health.shape', {}), without);
-      const verdict = failOn === undefined ? null : judgeOutage(outage);
+      const verdict = failOn === undefined ? null : computeOutageVerdict(outage);
       return finish(outage, formatOutage(name, outage), () => renderOutageReportHtml(name, outage), verdict);
     }
     const summary = summarizeCheck(await client.request('health.check', { observeMs }));
-    const verdict = failOn === undefined ? null : judgeCheck(summary, failOn, ignored);
+    const verdict = failOn === undefined ? null : computeCheckVerdict(summary, failOn, ignored);
     return finish(summary, formatCheck(name, summary), () => renderCheckReportHtml(name, summary), verdict);
   });
 }
@@ -95,7 +95,7 @@ async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: 
   const isJson = parsed.values['json'] === true;
   if (!isJson) io.print(formatOutage(name, outage));
   const { passed, json } = await runRehearsals(plans, { io, isJson, reportPath: stringOption(parsed, 'report') });
-  const verdict = 'fail-on' in parsed.values ? judgeOutage(outage) : null;
+  const verdict = 'fail-on' in parsed.values ? computeOutageVerdict(outage) : null;
   if (isJson) printResult(io, parsed, { ...outage, verdict, ...json }, '');
   if (verdict === 'incomplete') io.note(incompleteNote);
   return passed ? exitCodes[verdict ?? 'passed'] : exitCodes.failed;

@@ -75,7 +75,7 @@ async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, 
       if (shown.length > 0 && !(await io.write(shown))) return 0;
       report.add(read);
       if (!query.follows)
-        io.progress(`${plural(report.count, 'record')}, ${formatPercent(shareRead(range, read))} read`);
+        io.progress(`${plural(report.count, 'record')}, ${formatPercent(fractionRead(range, read))} read`);
     }
   } catch (error) {
     if (error instanceof ClusterError) report.finish();
@@ -88,7 +88,7 @@ async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, 
  * Returns the fraction of the range's offsets that have been read. A response lists positions only for the partitions
  * that are not finished.
  */
-function shareRead({ positions, until }: ReadRange, read: RecordLinesResponse): number {
+function fractionRead({ positions, until }: ReadRange, read: RecordLinesResponse): number {
   const ends = offsetsByPartition(until);
   const [all = 0, left = 0] = [positions, read.positions].map((each) =>
     each.reduce((sum, { partition, offset }) => sum + Math.max(0, (ends.get(partition) ?? offset) - offset), 0),
@@ -106,7 +106,7 @@ class ReadReport {
   readonly #io: CommandConsole;
   readonly #reported = new Set<string>();
   #undecoded: readonly UndecodedCountByReason[] = [];
-  #obstacles = noReadWarnings;
+  #readWarnings = noReadWarnings;
   #tombstones = 0;
   #failed = 0;
   #failedReason: string | undefined;
@@ -120,12 +120,12 @@ class ReadReport {
   add(read: RecordLinesResponse): void {
     this.count += read.count;
     this.#undecoded = mergeUndecodedCounts(this.#undecoded, read.undecoded);
-    this.#obstacles = addReadWarnings(this.#obstacles, read);
+    this.#readWarnings = addReadWarnings(this.#readWarnings, read);
     this.#tombstones += read.tombstones;
     this.#failed += read.failed;
     this.#failedReason ??= read.failedReason;
     this.#failedLookups += read.failedLookups;
-    this.#warn('throttled', describeThrottling(this.#obstacles));
+    this.#warn('throttled', describeThrottling(this.#readWarnings));
     if (!this.#query.follows) return;
     for (const { partition, message } of read.problems) {
       this.#warn(`${partition} ${message}`, `${this.#query.topic}-${partition}: ${message}; retrying`);
@@ -146,7 +146,7 @@ class ReadReport {
     if (this.#failed > 0) {
       this.#warn('filter', `the filter failed on ${plural(this.#failed, 'record')}: ${this.#failedReason ?? ''}`);
     }
-    const gaps = describeReadGaps(this.#obstacles);
+    const gaps = describeReadGaps(this.#readWarnings);
     for (const gap of gaps) this.#warn(gap, gap);
     return gaps.length + this.#failed + this.#failedLookups > 0 ? 1 : 0;
   }

@@ -53,7 +53,7 @@ async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<numb
       ? (await fetchRunningClusterView(directory)).brokers
           .filter((broker) => broker.pid !== null)
           .map((broker) => broker.id)
-      : (given ?? '').split(',').map((each) => wholeNumber(each));
+      : (given ?? '').split(',').map((each) => parseBrokerId(each));
   if (ids.length === 0) throw new ClusterError('BROKER_NOT_RUNNING', 'no broker is running', 'start one first');
   await Promise.all(ids.map((brokerId) => requestRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })));
   console.log(
@@ -111,10 +111,10 @@ export function formatFaultTable(faults: readonly ActiveFault[]): string {
 function brokerOf(parsed: ParsedArguments): number {
   const given = stringOption(parsed, 'broker');
   if (given === undefined) throw new UsageError('fault add needs --broker ID');
-  return wholeNumber(given);
+  return parseBrokerId(given);
 }
 
-function wholeNumber(value: string): number {
+function parseBrokerId(value: string): number {
   if (!/^\d+$/.test(value)) throw new UsageError(`--broker must be the id of a broker, not "${value}"`);
   return Number(value);
 }

@@ -42,11 +42,11 @@ export async function run(args: string[], io = processConsole()): Promise<number
     total: positiveIntegerOption(parsed, 'count') ?? null,
   };
   const rest = keysOf(parsed);
-  const fromFile = filePart(parsed);
+  const fromFile = valuePlanFromFile(parsed);
   const end = listenForShutdownSignals();
   return withCluster(selectTarget(parsed), { readOnly: false, needsView: false }, async (opened) => {
-    const value = fromFile ?? (await registryPart(parsed, topic, 'value', opened)) ?? exampleValues;
-    const key = (await keyPart(parsed, topic, opened, io)) ?? rest.key;
+    const value = fromFile ?? (await planFromRegistry(parsed, topic, 'value', opened)) ?? exampleValues;
+    const key = (await keyPlanFromRegistry(parsed, topic, opened, io)) ?? rest.key;
     const result = await write(opened.client, { topic, plan: { ...rest, key, value } }, pace, end.whenRequested, io);
     printResult(io, parsed, { topic, ...result }, formatResult(topic, result));
     return result.failed > 0 ? 1 : 0;
@@ -65,7 +65,7 @@ function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
 }
 
 /** Returns the value generator's settings from the file in --template or --schema, or null if neither was given. */
-function filePart(parsed: ParsedArguments): Plan['value'] | null {
+function valuePlanFromFile(parsed: ParsedArguments): Plan['value'] | null {
   rejectCombinedOptions(parsed, 'subject', 'schema', 'template');
   const template = contentOf(parsed, 'template');
   if (template !== null) return { kind: 'template', template };
@@ -114,7 +114,7 @@ function readWithinLimit(file: string): Uint8Array {
  * `--key-subject` or `--subject`, and defaults to TOPIC-key or TOPIC-value. Returns null if the default subject does
  * not exist or the cluster has no registry.
  */
-async function registryPart(
+async function planFromRegistry(
   parsed: ParsedArguments,
   topic: string,
   part: RecordPart,
@@ -134,15 +134,15 @@ async function registryPart(
 }
 
 /** Returns the key generator's settings for the schema of `--key-subject`, or null if that option was not given. */
-async function keyPart(
+async function keyPlanFromRegistry(
   parsed: ParsedArguments,
   topic: string,
   opened: CliClusterConnection,
   io: CommandConsole,
 ): Promise<Plan['key'] | null> {
-  if ('key-subject' in parsed.values) return registryPart(parsed, topic, 'key', opened);
+  if ('key-subject' in parsed.values) return planFromRegistry(parsed, topic, 'key', opened);
   // Check for a key schema only to print a hint. Plain keys do not need the registry, so registry errors are ignored.
-  const unused = await registryPart(parsed, topic, 'key', opened).catch(() => null);
+  const unused = await planFromRegistry(parsed, topic, 'key', opened).catch(() => null);
   if (unused !== null)
     io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them by their schema`);
   return null;

@@ -23,9 +23,9 @@ const forDefault = '5m';
 const optionNames: Readonly<Record<string, string>> = { from: 'in', to: 'out', headers: 'header' };
 
 export async function run(args: string[]): Promise<number> {
-  const border = args.indexOf('--');
-  const parsed = parseArguments(border < 0 ? args : args.slice(0, border), commands.probe);
-  const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
+  const separatorIndex = args.indexOf('--');
+  const parsed = parseArguments(separatorIndex < 0 ? args : args.slice(0, separatorIndex), commands.probe);
+  const plan = planOf(parsed, separatorIndex < 0 ? [] : args.slice(separatorIndex + 1));
   const promise = deliveryGuarantees.find((each) => each === (stringOption(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));

@@ -70,8 +70,8 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
       `${names}: nothing was committed between the two polls. The assigned member is hung or commits rarely.`,
     );
   }
-  const setBack = behind.filter(({ committedPerSecond }) => (committedPerSecond ?? 0) < 0);
-  for (const { partition } of setBack)
+  const rewound = behind.filter(({ committedPerSecond }) => (committedPerSecond ?? 0) < 0);
+  for (const { partition } of rewound)
     causes.push(`${partition}: its committed offset moved backwards between the two polls.`);
   const slower = behind.filter((each) => (each.committedPerSecond ?? 0) > 0 && isFallingBehind(each));
   for (const { partition, committedPerSecond, writtenPerSecond } of slower) {

@@ -78,7 +78,7 @@ export async function findRecords(
   let failed: FoundRecords['failed'];
   let undecoded: readonly UndecodedCountByReason[] = [];
   const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`);
-  let obstacles = noReadWarnings;
+  let readWarnings = noReadWarnings;
   const endMs = nowMs() + searchMsMax;
   for (;;) {
     const found = await request('messages.read', {
@@ -104,14 +104,22 @@ export async function findRecords(
     }
     undecoded = mergeUndecodedCounts(undecoded, found.undecoded);
     for (const { partition, message } of found.problems) unread.push(`Partition ${partition}: ${message}.`);
-    obstacles = addReadWarnings(obstacles, found);
+    readWarnings = addReadWarnings(readWarnings, found);
     positions = found.positions;
     const isEnough = isSearch && messages.length >= count;
     if (found.atEnd || isEnough || found.problems.length > 0 || nowMs() >= endMs) {
       const atEnd = found.atEnd && begin.unanswered.length === 0;
       const wanted = isSearch ? messages.slice(0, count) : messages.slice(-count);
-      unread.push(...describeReadGaps(obstacles));
-      return { messages: wanted, scanned, undecoded, failed, unread, throttled: describeThrottling(obstacles), atEnd };
+      unread.push(...describeReadGaps(readWarnings));
+      return {
+        messages: wanted,
+        scanned,
+        undecoded,
+        failed,
+        unread,
+        throttled: describeThrottling(readWarnings),
+        atEnd,
+      };
     }
   }
 }

@@ -1,16 +1,16 @@
 // Formats the results of `highwater check` for a terminal. Long lists are shortened here, and are complete in the
 // output of `--json` and `--report`.
 
-import type { Finding, NotChecked } from '../../../main/contract/findings.ts';
+import type { Finding, UncheckedData } from '../../../main/contract/findings.ts';
 import type { CheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';
 import {
-  countsText,
+  formatClusterCounts,
   incompleteChecksText,
-  indirectGroups,
-  outageLists,
-  outageTableHead,
+  groupsNotInDetails,
+  listOutageSections,
+  outageTableHeadings,
   outageTableRows,
-  passedText,
+  formatPassedChecks,
 } from '../../../main/host/risks/summary-words.ts';
 import { countFindings, describePrediction } from '../../../main/rehearsal/timeline/check-words.ts';
 import { formatCount } from '../../../main/rehearsal/timeline/format.ts';
@@ -25,17 +25,17 @@ export function formatCheck(cluster: string, summary: CheckSummary): string {
   const { findings, notChecked } = summary;
   const hasCommands = findings.some(({ fix }) => fix.commands.length > 0);
   return [
-    `${cluster}: ${countsText(summary)}`,
+    `${cluster}: ${formatClusterCounts(summary)}`,
     ...findings.map(formatFinding),
     ...notChecked.map(formatNotChecked),
     formatTable(
-      outageTableHead.map((title) => title.toUpperCase()),
+      outageTableHeadings.map((title) => title.toUpperCase()),
       outageTableRows(summary),
     ),
     ...(hasCommands
       ? ['For the commands, set BOOTSTRAP to the cluster’s address. A login needs --command-config.']
       : []),
-    `Result: ${countFindings(findings)}. ${passedText(summary)}.`,
+    `Result: ${countFindings(findings)}. ${formatPassedChecks(summary)}.`,
   ].join('\n\n');
 }
 
@@ -43,7 +43,7 @@ export function formatOutage(cluster: string, summary: OutageSummary): string {
   const sentences = [...describePrediction(summary), ...summary.unknown.reasons];
   return [
     `${cluster} without ${summary.without.join(', ')}`,
-    ...outageLists(summary).map(
+    ...listOutageSections(summary).map(
       ([heading, names]) => `${heading} (${formatCount(names.length)}):\n  ${nameList(names)}`,
     ),
     ...(sentences.length === 0 ? [] : [sentences.join('\n')]),
@@ -57,7 +57,7 @@ function nameList(names: readonly string[]): string {
 
 function formatFinding(finding: Finding): string {
   const { id, level, title, consequence, details, fix } = finding;
-  const groups = indirectGroups(finding);
+  const groups = groupsNotInDetails(finding);
   const hidden = details.length - detailsMax;
   // Print the fix's shell commands either completely or not at all, because a truncated command would be wrong.
   const areCommandsShown = fix.commands.join('').length <= commandCharactersMax;
@@ -74,7 +74,7 @@ function formatFinding(finding: Finding): string {
   ].join('\n');
 }
 
-function formatNotChecked(entry: NotChecked): string {
+function formatNotChecked(entry: UncheckedData): string {
   const { id, what, reason, subjects } = entry;
   return [
     `NOT CHECKED  ${what}: ${reason}  [${id}]`,

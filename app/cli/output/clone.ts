@@ -1,6 +1,6 @@
 // Formats the preview and the report of `highwater clone`.
 
-import { cloneNoteHeadings, describeCloneContents, describeNote } from '../../../main/contract/clone-text.ts';
+import { cloneNoteHeadings, describeCloneContents, describeCloneNote } from '../../../main/contract/clone-text.ts';
 import type { CloneNote, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
 import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
 import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
@@ -8,7 +8,7 @@ import { quotePath } from './quote-path.ts';
 
 export function cloneNoteLines(notes: readonly CloneNote[]): string[] {
   return Object.entries(cloneNoteHeadings).flatMap(([kind, heading]) => {
-    const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeNote(note)}`);
+    const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeCloneNote(note)}`);
     return lines.length === 0 ? [] : [`${heading}:`, ...lines];
   });
 }

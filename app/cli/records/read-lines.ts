@@ -48,17 +48,17 @@ export async function* readRecordLines(
     response.catch(() => undefined);
     return response;
   };
-  let [movedMs, checkedMs] = [performance.now(), performance.now()];
+  let [lastProgressMs, checkedMs] = [performance.now(), performance.now()];
   for (let next = request(); next !== null;) {
     const read: RecordLinesResponse = await next;
     const before = offsetsByPartition(positions);
     const hasMoved = read.positions.some(({ partition, offset }) => before.get(partition) !== offset);
-    if (hasMoved) movedMs = performance.now();
+    if (hasMoved) lastProgressMs = performance.now();
     for (const gap of read.gaps) if (gap.cause === 'truncated' && !follows) ends.set(gap.partition, gap.fromOffset);
     positions = read.positions.filter(isOpen);
     if (countMax !== null) countMax -= read.count;
     const isDenied = read.problems.some(({ message }) => isAuthorizationError(message));
-    if (isDenied || (!follows && performance.now() - movedMs > stallTimeoutMs)) {
+    if (isDenied || (!follows && performance.now() - lastProgressMs > stallTimeoutMs)) {
       yield read;
       throw notRead(topic, read, positions);
     }
@@ -73,7 +73,7 @@ export async function* readRecordLines(
     const pausedMs = performance.now();
     yield read;
     // Do not count the time that the caller spent writing its output towards the stall timeout.
-    movedMs += performance.now() - pausedMs;
+    lastProgressMs += performance.now() - pausedMs;
   }
 }
 

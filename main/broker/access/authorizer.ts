@@ -55,7 +55,7 @@ export class Authorizer {
     let isDenied = false;
     this.#acls().visit(resourceType, resourceName, (acl) => {
       hasAcls = true;
-      if (concerns(acl, requester) && covers(acl, operation)) {
+      if (matchesRequester(acl, requester) && covers(acl, operation)) {
         if (acl.permissionType === PermissionType.ALLOW) isAllowed = true;
         else isDenied = true;
       }
@@ -78,7 +78,7 @@ export class Authorizer {
     const deniedNames = new Set<string>();
     const deniedPrefixes = new Set<string>();
     for (const acl of this.#acls().ofType(resourceType)) {
-      if (!concerns(acl, requester)) continue;
+      if (!matchesRequester(acl, requester)) continue;
       if (acl.operation !== operation && acl.operation !== AclOperation.ALL) continue;
       if (acl.permissionType === PermissionType.ALLOW) allowed.push(acl);
       else if (acl.patternType === PatternType.PREFIXED) deniedPrefixes.add(acl.resourceName);
@@ -99,7 +99,7 @@ export class Authorizer {
   }
 }
 
-function concerns(acl: Acl, { principal, clientAddress }: Requester): boolean {
+function matchesRequester(acl: Acl, { principal, clientAddress }: Requester): boolean {
   const isForPrincipal = acl.principal === principal || acl.principal === wildcardPrincipal;
   return isForPrincipal && (acl.host === clientAddress || acl.host === wildcardResourceName);
 }

@@ -21,7 +21,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { isReservedUuid, randomUuid, uuidHash, zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Clock, Random, Timer } from '../../runtime/runtime.ts';
-import type { MBeanDomainAndType, MBeanReadings } from '../metrics/mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanSampleCollector } from '../metrics/mbean-readings.ts';
 import { decodeMetricsData } from './otlp-metrics.ts';
 import { MalformedProtobufError } from './protobuf-reader.ts';
 import { PushedMetrics } from './pushed-metrics.ts';
@@ -260,7 +260,7 @@ export class ClientMetrics {
    * Adds the `kafka.server:type=client-metrics` MBean attributes, and the metrics that clients have pushed, to
    * `readings`.
    */
-  read(readings: MBeanReadings): void {
+  read(readings: MBeanSampleCollector): void {
     readings.attribute(bean, 'instance-count', this.#instances.size);
     readings.attribute(bean, 'unknown-subscription-request-count', this.#unknownSubscriptionCount);
     for (const { id, throttleCount, exportCount, exportErrorCount } of this.#instances.values()) {

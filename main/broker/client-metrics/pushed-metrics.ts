@@ -2,7 +2,7 @@
 // that Prometheus sees counters. The number of clients, the series per client and the size of a series' name and labels
 // are all limited.
 
-import type { MBeanReadings } from '../metrics/mbean-readings.ts';
+import type { MBeanSampleCollector } from '../metrics/mbean-readings.ts';
 import type { MetricPoint } from './otlp-metrics.ts';
 
 const clientsMax = 100;
@@ -35,7 +35,7 @@ export class PushedMetrics {
     this.#clients.delete(clientInstanceId);
   }
 
-  read(readings: MBeanReadings): void {
+  read(readings: MBeanSampleCollector): void {
     for (const [clientInstanceId, { clientId, series }] of this.#clients) {
       for (const { name, isCounter, labels, value } of series.values()) {
         const type = isCounter ? 'counter' : 'gauge';

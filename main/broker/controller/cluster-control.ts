@@ -209,7 +209,7 @@ export function fenceBroker(view: ControllerView, broker: BrokerRegistration): M
  */
 export type BrokerState = 'fenced' | 'unfenced' | 'controlledShutdown' | 'shutdownNow';
 
-function presentState(broker: BrokerRegistration): BrokerState {
+function currentBrokerState(broker: BrokerRegistration): BrokerState {
   if (broker.isFenced) return 'fenced';
   return broker.inControlledShutdown ? 'controlledShutdown' : 'unfenced';
 }
@@ -222,7 +222,7 @@ function hasLeaderships(view: ControllerView, brokerId: number): boolean {
 }
 
 function nextState(view: ControllerView, broker: BrokerRegistration, request: BrokerHeartbeatRequest): BrokerState {
-  const present = presentState(broker);
+  const present = currentBrokerState(broker);
   switch (present) {
     case 'fenced':
       if (request.wantShutDown) return 'shutdownNow';
@@ -250,7 +250,7 @@ export type BrokerHeartbeatResult = ControllerResult<BrokerHeartbeatResponse> & 
 export function processBrokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): BrokerHeartbeatResult {
   const broker = checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const next = nextState(view, broker, request);
-  const records = next === presentState(broker) ? [] : stateChange(view, broker, next);
+  const records = next === currentBrokerState(broker) ? [] : stateChange(view, broker, next);
   records.push(...directoryChanges(view, broker, request));
   const isFenced = next === 'fenced' || next === 'shutdownNow';
   const response = {

@@ -102,7 +102,7 @@ function changeRecords(
   // and may be unsafe with the new one.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
-  if (clearsElr) records.push(...clearedElr(view, resource.name));
+  if (clearsElr) records.push(...clearElrRecords(view, resource.name));
   return records;
 }
 
@@ -111,7 +111,7 @@ function changeRecords(
  * empty. Unlike in Kafka, a partition with an empty ISR keeps its ELR, because it would otherwise have no safe leader
  * candidate.
  */
-function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
+function clearElrRecords({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
   for (const topic of image.topics.byName.values()) {
     if (topicName !== '' && topic.name !== topicName) continue;
@@ -450,7 +450,9 @@ function applyOperation(
       if (definition?.type !== 'LIST') {
         throw invalidConfig(`Can't ${verb} to key ${name} because its type is not LIST.`);
       }
-      const elements = parseListSetting(presentValue(view, resource, definition)).filter((element) => element !== '');
+      const elements = parseListSetting(currentConfigValue(view, resource, definition)).filter(
+        (element) => element !== '',
+      );
       const given = parseListSetting(value);
       if (operation === Operation.SUBTRACT) return elements.filter((element) => !given.includes(element)).join(',');
       return [...new Set([...elements, ...given])].join(',');
@@ -464,7 +466,7 @@ function applyOperation(
  * Returns the config value that an APPEND or SUBTRACT operation modifies: the resource's own value if set, otherwise
  * the inherited or default value.
  */
-function presentValue(view: ControllerView, resource: ConfigResource, definition: ConfigDefinition): string {
+function currentConfigValue(view: ControllerView, resource: ConfigResource, definition: ConfigDefinition): string {
   const set = configValues(view.image.configs, resource.type, resource.name).get(definition.name);
   if (set !== undefined) return set;
   if (!topicConfigs.has(definition.name)) return definition.default ?? '';

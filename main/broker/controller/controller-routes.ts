@@ -37,7 +37,7 @@ export function createControllerRoutes(
     ),
   );
   const envelope = route(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
-    unwrap({ controller, access, alsoForwarded }, context, request),
+    serveEnvelope({ controller, access, alsoForwarded }, context, request),
   );
   return wrapRoutesWithAuthorization([...routes, envelope], access, 'controller');
 }
@@ -77,7 +77,7 @@ type EnvelopedRequest = {
 };
 
 /** Decodes the request inside an Envelope. Returns null if it is malformed or its API or version is unsupported. */
-function open(envelope: EnvelopeRequest): EnvelopedRequest | null {
+function decodeEnvelopedRequest(envelope: EnvelopeRequest): EnvelopedRequest | null {
   const reader = new WireReader(envelope.requestData);
   try {
     const { api, apiVersion, correlationId, clientId } = readRequestHeader(reader);
@@ -115,12 +115,12 @@ type EnvelopeOptions = {
  * Serves the enveloped request with the permissions of the original client. NOT_CONTROLLER is returned as the
  * Envelope's own error, so that the broker finds the active controller and retries.
  */
-async function unwrap(
+async function serveEnvelope(
   { controller, access, alsoForwarded }: EnvelopeOptions,
   context: RequestContext,
   envelope: EnvelopeRequest,
 ): Promise<Writable<EnvelopeResponse>> {
-  const opened = open(envelope);
+  const opened = decodeEnvelopedRequest(envelope);
   if (opened === null) return envelopeError(ErrorCode.INVALID_REQUEST);
   const { api, apiVersion, correlationId, clientId, request } = opened;
   const clientAddress = addressFromBytes(envelope.clientHostAddress);

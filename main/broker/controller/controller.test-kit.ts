@@ -122,13 +122,17 @@ export class ControllerHarness {
     return response.brokerEpoch;
   }
 
-  async heartbeat(brokerId: number, brokerEpoch: number, wish: { wantFence?: boolean; wantShutDown?: boolean } = {}) {
+  async heartbeat(
+    brokerId: number,
+    brokerEpoch: number,
+    wantedState: { wantFence?: boolean; wantShutDown?: boolean } = {},
+  ) {
     const request = {
       brokerId,
       brokerEpoch,
       currentMetadataOffset: this.loader.lastOffset,
-      wantFence: wish.wantFence ?? false,
-      wantShutDown: wish.wantShutDown ?? false,
+      wantFence: wantedState.wantFence ?? false,
+      wantShutDown: wantedState.wantShutDown ?? false,
       offlineLogDirs: [],
       cordonedLogDirs: [],
     };

@@ -60,8 +60,8 @@ class Controller {
   }
 
   create(client: Requester, request: Partial<Parameters<typeof createDelegationToken>[1]> = {}, apiVersion = 3) {
-    const whole = { ...ofSelf, renewers: [], maxLifetimeMs: -1, ...request };
-    return this.#replayed(createDelegationToken(this.#view, whole, client, apiVersion));
+    const fullRequest = { ...ofSelf, renewers: [], maxLifetimeMs: -1, ...request };
+    return this.#replayed(createDelegationToken(this.#view, fullRequest, client, apiVersion));
   }
 
   renew(client: Requester, hmac: Buffer, renewPeriodMs = -1) {

@@ -110,10 +110,10 @@ export function renewDelegationToken(
   client: Requester,
 ): ControllerResult<RenewDelegationTokenResponse> {
   const token = tokenToChange(view, hmac, client);
-  if (typeof token === 'number') return unchanged(token);
+  if (typeof token === 'number') return tokenErrorResult(token);
   const { settings, wallMs } = view;
-  if (isExpired(token, wallMs)) return unchanged(ErrorCode.DELEGATION_TOKEN_EXPIRED);
-  if (!isOwnerOrRenewer(token, client.principal)) return unchanged(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
+  if (isExpired(token, wallMs)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_EXPIRED);
+  if (!isOwnerOrRenewer(token, client.principal)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
   const longestMs = settings.number('delegation.token.expiry.time.ms');
   return changed(token, wallMs + (renewPeriodMs > 0 ? Math.min(longestMs, renewPeriodMs) : longestMs));
 }
@@ -124,14 +124,14 @@ export function expireDelegationToken(
   client: Requester,
 ): ControllerResult<ExpireDelegationTokenResponse> {
   const token = tokenToChange(view, hmac, client);
-  if (typeof token === 'number') return unchanged(token);
+  if (typeof token === 'number') return tokenErrorResult(token);
   const { wallMs } = view;
-  if (!isOwnerOrRenewer(token, client.principal)) return unchanged(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
+  if (!isOwnerOrRenewer(token, client.principal)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
   if (expiryTimePeriodMs < 0) {
     const response = { errorCode: ErrorCode.NONE, expiryTimestampMs: wallMs, throttleTimeMs: 0 };
     return { records: [removal(token)], response };
   }
-  if (isExpired(token, wallMs)) return unchanged(ErrorCode.DELEGATION_TOKEN_EXPIRED);
+  if (isExpired(token, wallMs)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_EXPIRED);
   return changed(token, wallMs + expiryTimePeriodMs);
 }
 
@@ -166,7 +166,7 @@ function isExpired({ maxTimestamp, expirationTimestamp }: DelegationTokenRecord,
 
 type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; readonly throttleTimeMs: number };
 
-function unchanged(errorCode: number): ControllerResult<Change> {
+function tokenErrorResult(errorCode: number): ControllerResult<Change> {
   const isRequestAllowed = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   // Match the expiry timestamp in Kafka's error responses: -1 for DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, and 0 for every
   // other error.

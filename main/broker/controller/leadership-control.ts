@@ -92,7 +92,7 @@ export function* filterPartitions(
   view: ControllerView,
   isWanted: (partition: PartitionRegistration) => boolean,
 ): Generator<TopicPartitionEntry> {
-  for (const placed of allPartitions(view)) if (isWanted(placed[2])) yield placed;
+  for (const partitionEntry of allPartitions(view)) if (isWanted(partitionEntry[2])) yield partitionEntry;
 }
 
 /**

@@ -11,13 +11,13 @@ const noOpLeadMs = 1;
 /**
  * Pause between two runs of a task that has more work, so that requests are served in between. Same value as in Kafka.
  */
-const nextRunMs = 10;
+const continuationDelayMs = 10;
 
 export type PeriodicTaskCallbacks = {
   /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // Like the two callbacks below, returns true if work remains. The callback then runs again after `nextRunMs`.
+  // Like the two callbacks below, returns true if work remains. The callback then runs again after `continuationDelayMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;
@@ -99,7 +99,7 @@ export class PeriodicTasks {
   #repeat(intervalMs: number, action: () => boolean, waitMs = intervalMs): void {
     this.#at(this.#clock.monotonicMs() + waitMs, () => {
       const hasMore = action();
-      this.#repeat(intervalMs, action, hasMore ? nextRunMs : intervalMs);
+      this.#repeat(intervalMs, action, hasMore ? continuationDelayMs : intervalMs);
     });
   }
 

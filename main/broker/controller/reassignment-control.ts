@@ -140,7 +140,7 @@ export function listPartitionReassignments(
       partitionIndexes: [...topic.partitions.keys()],
     }));
   const topics = wanted
-    .map(({ name, partitionIndexes }) => ({ name, partitions: ongoing(view, name, partitionIndexes) }))
+    .map(({ name, partitionIndexes }) => ({ name, partitions: listOngoingReassignments(view, name, partitionIndexes) }))
     .filter((topic) => topic.partitions.length > 0);
   return {
     records: [],
@@ -148,7 +148,7 @@ export function listPartitionReassignments(
   };
 }
 
-function ongoing(
+function listOngoingReassignments(
   view: ControllerView,
   name: string,
   indexes: readonly number[],

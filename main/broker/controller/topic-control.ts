@@ -49,7 +49,7 @@ export function createTopics(
 ): ControllerResult<CreateTopicsResponse> {
   const records: MetadataRecord[] = [];
   const repeated = duplicates(request.topics.map((topic) => topic.name));
-  refuseTooManyPartitions(partitionsWanted(view, request));
+  refuseTooManyPartitions(countRequestedPartitions(view, request));
   const results: TopicResult[] = [];
   const handledNames = new Set<string>();
   /**
@@ -81,7 +81,7 @@ export function createTopics(
 }
 
 /** Returns the total number of partitions that a CreateTopics request would create. */
-function partitionsWanted({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
+function countRequestedPartitions({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;
     return numPartitions === -1 ? settings.number('num.partitions') : Math.max(0, numPartitions);
@@ -286,7 +286,11 @@ function usableBrokers(view: ControllerView): UsableBroker[] {
   return brokers;
 }
 
-function placed(view: ControllerView, partitionCount: number, replicationFactor: number): PartitionRegistration[] {
+function autoPlacePartitions(
+  view: ControllerView,
+  partitionCount: number,
+  replicationFactor: number,
+): PartitionRegistration[] {
   const placements = placeReplicas(usableBrokers(view), partitionCount, replicationFactor, view.random);
   return placements.map((replicas) => {
     const isr = replicas.filter((id) => isActiveBroker(view, id));
@@ -320,7 +324,7 @@ function placedPartitions(view: ControllerView, topic: CreatableTopic): Partitio
   const factor =
     topic.replicationFactor === -1 ? view.settings.number('default.replication.factor') : topic.replicationFactor;
   try {
-    return placed(view, count, factor);
+    return autoPlacePartitions(view, count, factor);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     throw new ApiError(error.code, `Unable to replicate the partition ${factor} time(s): ${error.message}`);
@@ -439,7 +443,7 @@ function addedPartitions(view: ControllerView, request: CreatePartitionsRequest[
   checkReplicaMemoryLimit(view, additional * factor);
   const partitions =
     assignments === null
-      ? placed(view, additional, factor)
+      ? autoPlacePartitions(view, additional, factor)
       : assignments.map(({ brokerIds }, index) => manuallyAssignedPartition(view, brokerIds, factor, present + index));
   return partitions.map((partition, index) => partitionToRecord(topic.id, present + index, partition));
 }

@@ -358,7 +358,7 @@ export class GroupHarness {
         ],
       },
     ];
-    const whole: OffsetCommitRequest = {
+    const fullRequest: OffsetCommitRequest = {
       groupId: 'group',
       generationIdOrMemberEpoch: -1,
       memberId: '',
@@ -367,7 +367,7 @@ export class GroupHarness {
       topics,
       ...request,
     };
-    const pending = Promise.resolve(this.coordinator.commitOffsets(whole, whole.topics, apiVersion));
+    const pending = Promise.resolve(this.coordinator.commitOffsets(fullRequest, fullRequest.topics, apiVersion));
     return pending.then((response) => response.topics?.[0]?.partitions?.[0]?.errorCode ?? -99);
   }
 

@@ -132,7 +132,7 @@ export function createPerTopicErrorRule<
  * Replaces the entries of the fault's topics with error entries, in a response that the handler has already built. Use
  * it for read-only requests, and for requests that do not list their topics.
  */
-export function replaceTopics<Topic extends TopicReference>(
+export function replaceTopicsWithErrors<Topic extends TopicReference>(
   { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,
   topics: readonly Topic[] | undefined,
   fail: (topic: Topic) => Topic,

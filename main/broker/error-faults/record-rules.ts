@@ -11,7 +11,7 @@ import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 import {
   failTopics,
   failWholeRequest,
-  replaceTopics,
+  replaceTopicsWithErrors,
   defineErrorRule,
   type FetchSessionPartition,
   type ErrorInjection,
@@ -109,7 +109,7 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
  * acknowledged. The handler must still run to advance the share session epoch, so it is given the errors through
  * `context.injectedTopicError`.
  */
-function refuseShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
+function failShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;
   const injectedTopicError = (name: string): number =>
     context.injectedTopicError?.(name) || (selects({ name }) && claim() ? error.errorCode : ErrorCode.NONE);
@@ -119,10 +119,10 @@ function refuseShareTopics<Request, Response>(injection: ErrorInjection<Request,
 export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) => {
   const { request, error, isWhole, isCarriedOut, serve } = injection;
   if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
-  if (!isCarriedOut) return refuseShareTopics(injection);
+  if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
-    responses: replaceTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
+    responses: replaceTopicsWithErrors(injection, response.responses, ({ topicId, partitions = [] }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex, acknowledgeErrorCode }) => ({
         partitionIndex,
@@ -137,10 +137,10 @@ export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) =>
 export const shareAcknowledgeErrorRule = defineErrorRule(shareAcknowledgeApi, (injection) => {
   const { request, error, isWhole, isCarriedOut, serve } = injection;
   if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
-  if (!isCarriedOut) return refuseShareTopics(injection);
+  if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
-    responses: replaceTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
+    responses: replaceTopicsWithErrors(injection, response.responses, ({ topicId, partitions = [] }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...error })),
     })),

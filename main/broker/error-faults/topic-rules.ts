@@ -30,7 +30,7 @@ import { mapResponse } from '../access/guards/guard.ts';
 import {
   failTopics,
   failWholeRequest,
-  replaceTopics,
+  replaceTopicsWithErrors,
   defineErrorRule,
   createPerTopicErrorRule,
   type ErrorRule,
@@ -67,7 +67,11 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
   if (failed.length === 0) {
     return mapResponse(serve(request), (response) => ({
       ...response,
-      topics: replaceTopics(injection, response.topics, ({ name, topicId }) => ({ name, topicId, errorCode })),
+      topics: replaceTopicsWithErrors(injection, response.topics, ({ name, topicId }) => ({
+        name,
+        topicId,
+        errorCode,
+      })),
     }));
   }
   if (!claim()) return serve(request);
@@ -108,8 +112,11 @@ const offsetFetchRule = defineErrorRule(offsetFetchApi, (injection) => {
   });
   return mapResponse(serve(request), (response) => ({
     ...response,
-    topics: replaceTopics(injection, response.topics, fail),
-    groups: response.groups?.map((group) => ({ ...group, topics: replaceTopics(injection, group.topics, fail) })),
+    topics: replaceTopicsWithErrors(injection, response.topics, fail),
+    groups: response.groups?.map((group) => ({
+      ...group,
+      topics: replaceTopicsWithErrors(injection, group.topics, fail),
+    })),
   }));
 });
 
@@ -153,7 +160,7 @@ const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsA
     ...response,
     groups: response.groups?.map((group) => ({
       ...group,
-      topics: replaceTopics(injection, group.topics, (topic) => ({
+      topics: replaceTopicsWithErrors(injection, group.topics, (topic) => ({
         ...topic,
         partitions: failPartitions(topic.partitions, { ...error, startOffset: -1 }),
       })),
@@ -226,7 +233,11 @@ export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>>
   DescribeTopicPartitions: defineErrorRule(describeTopicPartitionsApi, (injection) =>
     mapResponse(injection.serve(injection.request), (response) => ({
       ...response,
-      topics: replaceTopics(injection, response.topics, ({ name, topicId }) => ({ name, topicId, ...injection.error })),
+      topics: replaceTopicsWithErrors(injection, response.topics, ({ name, topicId }) => ({
+        name,
+        topicId,
+        ...injection.error,
+      })),
     })),
   ),
   CreateTopics: createPerTopicErrorRule(createTopicsApi, ['topics', 'topics'], ({ name }, error) => ({

@@ -88,7 +88,7 @@ function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonl
  * Wraps the controller's IncrementalAlterConfigs route so that logger levels are changed locally (KIP-919). All other
  * resources go to the wrapped route.
  */
-export function wrapRoutesForLoggerLevels(
+export function wrapRouteForLoggerLevels(
   served: Route,
   options: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
 ): Route {
@@ -146,18 +146,18 @@ function validateLocally(options: ConfigChangesOptions, resource: Resource, repl
   if (Number(resourceName) !== nodeId) {
     return refused(`Unexpected broker id, expected ${nodeId}, but received ${resourceName}`);
   }
-  const ofListeners = configs.flatMap((each) => {
+  const listenerChanges = configs.flatMap((each) => {
     const setting = parseListenerSetting(each.name);
     return setting === null ? [] : [{ ...each, ...setting }];
   });
-  if (ofListeners.length === 0 && !replaces) return null;
+  if (listenerChanges.length === 0 && !replaces) return null;
   const before = configValues(image().configs, resourceType, resourceName);
   const after = new Map(replaces ? [] : before);
   for (const { name, value, configOperation } of configs) {
     if (value === null || configOperation === deleteOperation) after.delete(name);
     else after.set(name, value);
   }
-  for (const { listener, name, dynamic } of ofListeners) {
+  for (const { listener, name, dynamic } of listenerChanges) {
     const found = [listeners.controller, ...listeners.clients].find((each) => each.name.toLowerCase() === listener);
     if (found === undefined || dynamic !== null || before.get(name) === after.get(name)) continue;
     return invalid(

@@ -17,7 +17,7 @@ export function createLeaveGroupHandler({
     const { groupId, memberId, members } = request;
     if (context.apiVersion >= severalMembersFrom) return groups.leaveGroup(groupId, members);
     const result = groups.leaveGroup(groupId, [{ memberId, groupInstanceId: null, reason: null }]);
-    return result instanceof Promise ? result.then(ofOneMember) : ofOneMember(result);
+    return result instanceof Promise ? result.then(toSingleMemberResponse) : toSingleMemberResponse(result);
   };
 }
 
@@ -25,7 +25,7 @@ export function createLeaveGroupHandler({
  * Converts a LeaveGroup response to the single-member format of versions 0 to 2, which reports the member's error as
  * the top-level error.
  */
-function ofOneMember({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
+function toSingleMemberResponse({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
   const isSuccess = errorCode === undefined || errorCode === ErrorCode.NONE;
   return { errorCode: isSuccess ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };
 }

@@ -64,8 +64,8 @@ export function createListOffsetsHandler(
     const requested = countRequested(request);
     const topics = request.topics.map(({ name, partitions }) => ({
       name,
-      partitions: partitions.flatMap((question) => {
-        const { partitionIndex } = question;
+      partitions: partitions.flatMap((partitionRequest) => {
+        const { partitionIndex } = partitionRequest;
         const key = `${name}\0${partitionIndex}`;
         const isDuplicate = (requested.get(key) ?? 0) > 1;
         // A partition that is listed more than once gets a single INVALID_REQUEST result. Its count is then set to 0,
@@ -74,7 +74,7 @@ export function createListOffsetsHandler(
         if (isDuplicate) requested.set(key, 0);
         const result = isDuplicate
           ? refused(ErrorCode.INVALID_REQUEST)
-          : listPartitionOffset(dependencies.replicas, request, context.apiVersion, name, question);
+          : listPartitionOffset(dependencies.replicas, request, context.apiVersion, name, partitionRequest);
         const { leaderEpoch, ...rest } = result;
         return { partitionIndex, ...rest, ...(context.apiVersion >= leaderEpochVersionMin ? { leaderEpoch } : {}) };
       }),

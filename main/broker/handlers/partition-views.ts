@@ -70,9 +70,9 @@ export function buildPartitionMetadata(
   const offlineReplicas = partition.replicas.filter((id) => isOffline(image, listenerName, partition, id));
   const { leader, leaderEpoch } = partition;
   const leaderId = isAlive(image, listenerName, leader) ? leader : noLeader;
-  const isWhole =
+  const hasAllReplicas =
     replicaNodes.length === partition.replicas.length && isrNodes.length === partition.inSyncReplicas.length;
-  let errorCode: number = isWhole ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE;
+  let errorCode: number = hasAllReplicas ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE;
   if (leaderId === noLeader) {
     const isKnown = knowsListenerError && image.cluster.brokers.has(leader);
     errorCode = isKnown ? ErrorCode.LISTENER_NOT_FOUND : ErrorCode.LEADER_NOT_AVAILABLE;

@@ -130,8 +130,8 @@ export function needsCodecLoad(replicas: ReplicaManager, context: RequestContext
     partitionData.some(({ index, records }) => {
       if (records === null) return false;
       const found = findPartition(replicas, context, name, topicId, index);
-      const ofTopic = typeof found === 'number' ? 'producer' : found.log.config.compressionType;
-      return findCodecToLoad(records, ofTopic) !== null;
+      const topicCompression = typeof found === 'number' ? 'producer' : found.log.config.compressionType;
+      return findCodecToLoad(records, topicCompression) !== null;
     }),
   );
 }

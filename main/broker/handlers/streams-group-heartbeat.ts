@@ -48,7 +48,9 @@ export function createStreamsGroupHeartbeatHandler({
     const outcome = await streams.heartbeat(getClientIdentity(context), request);
     if (outcome.missingTopics.length === 0) return outcome.response;
     const refused = access === null ? [] : notCreatable(access, context, outcome);
-    return refused.length === 0 ? withFailures(outcome, streamsTopics) : withRefusals(outcome, refused);
+    return refused.length === 0
+      ? createMissingTopics(outcome, streamsTopics)
+      : withUnauthorizedTopics(outcome, refused);
   };
 }
 
@@ -81,7 +83,7 @@ function notCreatable(
  * Adds the `refused` topics, which the member is not authorized to create, to the response's MISSING_INTERNAL_TOPICS
  * status.
  */
-function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
+function withUnauthorizedTopics({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
   const statusCode = StreamsStatusCode.MISSING_INTERNAL_TOPICS;
   const hasStatus = (response.status ?? []).some((each) => each.statusCode === statusCode);
@@ -95,7 +97,7 @@ function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly s
  * Starts creating the missing internal topics. The errors of earlier attempts are added to the response's
  * MISSING_INTERNAL_TOPICS status.
  */
-function withFailures(
+function createMissingTopics(
   { response, missingTopics }: StreamsHeartbeatOutcome,
   topics: Pick<StreamsTopicCreation, 'request'>,
 ): Response {

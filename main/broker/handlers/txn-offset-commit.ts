@@ -46,7 +46,7 @@ export function createTxnOffsetCommitHandler(
       ...topic,
       partitions: (topic.partitions ?? []).map((row) => ({
         ...row,
-        errorCode: knownCode(row.errorCode ?? ErrorCode.NONE, apiVersion),
+        errorCode: errorCodeForVersion(row.errorCode ?? ErrorCode.NONE, apiVersion),
       })),
     }));
     return { topics: mergeCommitTopicResults(refused, committed) };
@@ -84,7 +84,7 @@ function coordinatorCode(code: number): number {
   return code === ErrorCode.NETWORK_EXCEPTION ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : code;
 }
 
-function knownCode(code: number, apiVersion: number): number {
+function errorCodeForVersion(code: number, apiVersion: number): number {
   const isUnknown = code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS && apiVersion < loadingKnownFrom;
   return isUnknown ? ErrorCode.COORDINATOR_NOT_AVAILABLE : code;
 }

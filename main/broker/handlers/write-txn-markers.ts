@@ -96,11 +96,11 @@ async function writeOffsets(
   // Convert the group coordinator's errors that mean "this broker does not serve the partition" to
   // NOT_LEADER_OR_FOLLOWER. The transaction coordinator that sent this request expects partition errors, not
   // coordinator errors.
-  const isElsewhere =
+  const isCoordinatorUnavailable =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
     code === ErrorCode.COORDINATOR_NOT_AVAILABLE;
-  return [{ ...markerPartition, errorCode: isElsewhere ? ErrorCode.NOT_LEADER_OR_FOLLOWER : code }];
+  return [{ ...markerPartition, errorCode: isCoordinatorUnavailable ? ErrorCode.NOT_LEADER_OR_FOLLOWER : code }];
 }
 
 function typeOf({ transactionResult }: Marker): 'COMMIT' | 'ABORT' {

@@ -37,7 +37,7 @@ export function resolveListeners(settings: BrokerSettings): ResolvedListeners {
   const controllerNames = settings.list('controller.listener.names');
   const controller = listeners.find((each) => controllerNames.includes(each.name));
   const clients = listeners.filter((each) => !controllerNames.includes(each.name));
-  const between = nameBetweenBrokers(settings);
+  const between = interBrokerListenerName(settings);
   const interBroker = clients.find((each) => each.name === between);
   if (controller === undefined || clients.length === 0) {
     throw new StartupError(
@@ -71,7 +71,7 @@ export function usesTls({ protocol }: NodeListener): boolean {
 }
 
 /** Returns the name of the inter-broker listener. It defaults to the value of `security.inter.broker.protocol`. */
-function nameBetweenBrokers(settings: BrokerSettings): string {
+function interBrokerListenerName(settings: BrokerSettings): string {
   const name = settings.text('inter.broker.listener.name');
   if (name === null) return settings.text('security.inter.broker.protocol') ?? '';
   if (!settings.fixed.has('security.inter.broker.protocol')) return name.toUpperCase();

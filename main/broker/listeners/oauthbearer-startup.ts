@@ -65,7 +65,7 @@ function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
 }
 
 function signed({ setting, runtime, log }: OauthbearerSetupOptions): Validate {
-  const keys = webKeys(setting, runtime, log);
+  const keys = createJwksCache(setting, runtime, log);
   const rules = {
     subjectClaim: setting('sasl.oauthbearer.sub.claim.name') ?? 'sub',
     audiences: parseListSetting(setting('sasl.oauthbearer.expected.audience') ?? ''),
@@ -82,7 +82,7 @@ function signed({ setting, runtime, log }: OauthbearerSetupOptions): Validate {
   };
 }
 
-function webKeys(
+function createJwksCache(
   setting: OauthbearerSetupOptions['setting'],
   runtime: OauthbearerSetupOptions['runtime'],
   log: (text: string) => void,

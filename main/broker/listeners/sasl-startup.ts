@@ -55,8 +55,10 @@ export function createSaslAuthentication(startup: SaslSetupOptions): ListenerAut
 
 function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism {
   const { settings, listener, runtime, image, log } = startup;
-  const ofMechanism = readListenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
-  const sessionMsMax = Number(ofMechanism ?? readListenerSetting(settings, listener, 'connections.max.reauth.ms'));
+  const mechanismReauthMs = readListenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
+  const sessionMsMax = Number(
+    mechanismReauthMs ?? readListenerSetting(settings, listener, 'connections.max.reauth.ms'),
+  );
   if (name === 'PLAIN') return createPlainSaslMechanism({ users: plainUsers(settings, listener), sessionMsMax });
   if (name === 'OAUTHBEARER') {
     const advice = `set it to: ${bearerLoginModule} required;`;

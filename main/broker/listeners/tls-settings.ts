@@ -18,7 +18,7 @@ import { StartupError } from '../startup-error.ts';
 export function readTlsSettings(reader: ListenerSettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
     identity: identityOf(reader),
-    trusted: trustedOf(reader),
+    trusted: readTrustedCertificates(reader),
     ...versionsOf(reader),
     ciphers: ciphersOf(reader),
   };
@@ -147,7 +147,7 @@ function pemIdentity(
 }
 
 /** Returns the trusted certificates as PEM, or null to use the platform's trust store. */
-function trustedOf(reader: ListenerSettingReader): string | null {
+function readTrustedCertificates(reader: ListenerSettingReader): string | null {
   const certificates = reader.text('ssl.truststore.certificates');
   const location = reader.text('ssl.truststore.location');
   const password = reader.text('ssl.truststore.password');

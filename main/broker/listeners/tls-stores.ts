@@ -25,7 +25,7 @@ export type TlsStoresOptions = {
 };
 
 /** This broker's dynamic configs. */
-type Changed = ReadonlyMap<string, string>;
+type DynamicConfigs = ReadonlyMap<string, string>;
 
 export class TlsStores {
   readonly #options: TlsStoresOptions;
@@ -49,7 +49,7 @@ export class TlsStores {
    * Checks that the TLS listeners could use the proposed dynamic configs. Returns an error message, or null if they
    * could.
    */
-  validate(changed: Changed): string | null {
+  validate(changed: DynamicConfigs): string | null {
     for (const [listener, before] of this.#stores) {
       const settings = this.#settingsWith(changed);
       try {
@@ -68,7 +68,7 @@ export class TlsStores {
    * Reloads all stores and returns each listener's current TLS context. A listener whose new stores are unusable keeps
    * its old ones.
    */
-  reload(changed: Changed): (readonly [listener: NodeListener, context: TlsContext])[] {
+  reload(changed: DynamicConfigs): (readonly [listener: NodeListener, context: TlsContext])[] {
     for (const listener of this.#stores.keys()) {
       try {
         this.#stores.set(listener, this.#read(listener, this.#settingsWith(changed)));
@@ -91,7 +91,7 @@ export class TlsStores {
    * Returns the broker's settings with the given dynamic configs applied. As in Kafka, only configs that start with
    * `listener.name.` can change a TLS store.
    */
-  #settingsWith(changed: Changed): SettingSource {
+  #settingsWith(changed: DynamicConfigs): SettingSource {
     const { settings } = this.#options;
     const ofListener = (name: string): string | undefined =>
       parseListenerSetting(name)?.dynamic === 'per-broker' ? changed.get(name) : undefined;

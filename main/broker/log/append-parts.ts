@@ -14,15 +14,15 @@ export function appendInParts(
   append: (part: Buffer) => AppendResult | null,
 ): AppendResult | null {
   if (records.length <= bytesMax) return append(records);
-  let whole: AppendResult | null = null;
+  let combined: AppendResult | null = null;
   for (let start = 0; start < records.length;) {
     const end = endOfPart(records, start, bytesMax);
     const result = append(records.subarray(start, end));
     if (result === null) break;
-    whole = whole === null ? result : joined(whole, result);
+    combined = combined === null ? result : joined(combined, result);
     start = end;
   }
-  return whole;
+  return combined;
 }
 
 /**

@@ -27,16 +27,16 @@ export type AppendContext = {
 export function validateAsLeader(
   records: Buffer,
   options: AppendAsLeaderOptions,
-  facts: AppendContext,
+  context: AppendContext,
 ): ValidatedAppend {
-  const { config } = facts;
+  const { config } = context;
   return accepted(
     validateForLeader(records, {
-      topicPartition: facts.name,
+      topicPartition: context.name,
       origin: options.origin,
       leaderEpoch: options.leaderEpoch,
-      nextOffset: facts.logEndOffset,
-      nowMs: facts.nowMs,
+      nextOffset: context.logEndOffset,
+      nowMs: context.nowMs,
       compressionType: config.compressionType,
       ...compressionLevelOf(config),
       timestampType: config.messageTimestampType,
@@ -53,12 +53,12 @@ export function validateAsLeader(
 export function validateAsFollower(
   records: Buffer,
   leaderEpoch: LeaderEpoch | null,
-  facts: AppendContext,
+  context: AppendContext,
 ): ValidatedAppend {
   const usable = leaderEpoch === null ? records : upToEpoch(records, leaderEpoch);
-  const settings = { topicPartition: facts.name, segmentBytesMax: facts.config.segmentBytes };
+  const settings = { topicPartition: context.name, segmentBytesMax: context.config.segmentBytes };
   const validated = accepted(validateForFollower(usable, settings));
-  if (validated.records.length > 0) checkFollows(validated, facts);
+  if (validated.records.length > 0) checkStartsAtOrAfterLogEnd(validated, context);
   return validated;
 }
 
@@ -109,7 +109,7 @@ function accepted(validation: AppendValidationResult): ValidatedAppend {
   throw new LogError(validation.errorCode, validation.message, validation.recordErrors);
 }
 
-function checkFollows(validated: ValidatedAppend, { name, logEndOffset }: AppendContext): void {
+function checkStartsAtOrAfterLogEnd(validated: ValidatedAppend, { name, logEndOffset }: AppendContext): void {
   const first = validated.firstOffset >= 0 ? validated.firstOffset : validated.lastOffsetOfFirstBatch;
   if (first >= logEndOffset) return;
   throw new UnexpectedAppendOffsetError(

@@ -31,7 +31,7 @@ export type FilteredBatch = {
   readonly recordsKept: number;
 };
 
-const gone: FilteredBatch = { bytes: null, recordsRead: 0, recordsKept: 0 };
+const removedBatch: FilteredBatch = { bytes: null, recordsRead: 0, recordsKept: 0 };
 const lengthAt = 8;
 const attributesAt = 21;
 const baseTimestampAt = 27;
@@ -44,7 +44,7 @@ const lengthPrefixBytes = 12;
  */
 export function filterBatch(batch: RecordBatch, filter: RecordFilter): FilteredBatch {
   const { retention, isMarkerOfEmptyTransaction } = filter.decide(batch);
-  if (retention === 'delete') return gone;
+  if (retention === 'delete') return removedBatch;
   const kept: boolean[] = [];
   let keptCount = 0;
   let hasTombstone = false;

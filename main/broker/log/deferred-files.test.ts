@@ -25,15 +25,15 @@ test('assignEpoch returns before the checkpoint is written, and the write follow
   expect(read()).toBe('0\n1\n3 0\n');
 });
 
-const whole = ['index', 'log', 'timeindex'].map((ending) => `00000000000000000000.${ending}`);
+const segmentFileNames = ['index', 'log', 'timeindex'].map((ending) => `00000000000000000000.${ending}`);
 
 test('a new empty log creates its index files and leader-epoch-checkpoint after a short delay', async () => {
   const { world, disk, clock } = newWorld();
   const log = openTestLog({ disk, clock });
   const names = (): string[] => disk.list('/data/t-0').sort();
-  expect(names()).not.toContain(whole[0]);
+  expect(names()).not.toContain(segmentFileNames[0]);
   await world.runFor(2000);
-  expect(names()).toEqual([...whole, 'leader-epoch-checkpoint', 'partition.metadata']);
+  expect(names()).toEqual([...segmentFileNames, 'leader-epoch-checkpoint', 'partition.metadata']);
   append(log, ['a'], {}, 1);
   expect(log.read(0, 100, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
@@ -53,7 +53,9 @@ test('a log killed before its index files exist recovers without journaling a re
 test('a clean shutdown writes the deferred files immediately', () => {
   const { disk, clock } = newWorld();
   openTestLog({ disk, clock }).close();
-  expect(disk.list('/data/t-0').sort()).toEqual(expect.arrayContaining([...whole, 'leader-epoch-checkpoint']));
+  expect(disk.list('/data/t-0').sort()).toEqual(
+    expect.arrayContaining([...segmentFileNames, 'leader-epoch-checkpoint']),
+  );
 });
 
 test('a flush and a clean shutdown both write leader-epoch-checkpoint for epochs that have records', () => {

@@ -31,7 +31,7 @@ export class FilePool {
   /** Called by PooledFile after it opens its file. */
   opened(file: PooledFile): void {
     this.#open.add(file);
-    if (this.#open.size > this.#openFilesMax) this.#closeSome(file);
+    if (this.#open.size > this.#openFilesMax) this.#evict(file);
   }
 
   /** Called by PooledFile after it closes its file. */
@@ -51,7 +51,7 @@ export class FilePool {
    * Closes files until the pool is within its limit. Skips files that are being synced, and `newest`, which the caller
    * is about to use.
    */
-  #closeSome(newest: PooledFile): void {
+  #evict(newest: PooledFile): void {
     let rounds = this.#open.size * 2;
     for (const file of this.#open) {
       if (this.#open.size <= this.#openFilesMax || rounds-- <= 0) return;
@@ -81,7 +81,7 @@ export class PooledFile {
    */
   #directory: string;
   #name: string;
-  #opening: OpenHandle | null = null;
+  #openHandle: OpenHandle | null = null;
   #isRemoved = false;
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isKnownToExist: boolean;
@@ -105,24 +105,24 @@ export class PooledFile {
   }
 
   get isPinned(): boolean {
-    return this.#opening !== null && this.#opening.syncs > 0;
+    return this.#openHandle !== null && this.#openHandle.syncs > 0;
   }
 
   /** Opens the file for reading, creating it if missing. Do not keep the result: opening another file may close it. */
   get(): ReadableFile {
     this.wasUsed = true;
-    return this.#opening?.file ?? this.#open().file;
+    return this.#openHandle?.file ?? this.#open().file;
   }
 
   /** Like `get`, but allows writes and marks the file as needing a sync. */
   getForWrite(): Pick<File, 'read' | 'size' | 'write' | 'truncate'> {
     this.wasUsed = true;
     this.#changeCount++;
-    return this.#opening?.file ?? this.#open().file;
+    return this.#openHandle?.file ?? this.#open().file;
   }
 
   exists(): boolean {
-    return this.#opening !== null || this.#isKnownToExist || this.#pool.disk.exists(this.path);
+    return this.#openHandle !== null || this.#isKnownToExist || this.#pool.disk.exists(this.path);
   }
 
   /** Returns the file's size in bytes, or 0 if the file does not exist. */
@@ -133,7 +133,7 @@ export class PooledFile {
   /** Syncs the file, blocking. Skips the system call if nothing was written since the last sync. */
   syncNow(): void {
     if (this.#syncedChangeCount === this.#changeCount) return;
-    if (this.exists()) (this.#opening ?? this.#open()).file.syncNow();
+    if (this.exists()) (this.#openHandle ?? this.#open()).file.syncNow();
     this.#syncedChangeCount = this.#changeCount;
   }
 
@@ -141,11 +141,11 @@ export class PooledFile {
     if (this.#syncedChangeCount === this.#changeCount) return;
     // Capture the change count before the sync starts, because the sync does not cover writes made while it runs.
     const covered = this.#changeCount;
-    if (this.exists()) await this.#syncOpening(this.#opening ?? this.#open());
+    if (this.exists()) await this.#syncHandle(this.#openHandle ?? this.#open());
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
   }
 
-  async #syncOpening(opening: OpenHandle): Promise<void> {
+  async #syncHandle(opening: OpenHandle): Promise<void> {
     opening.syncs++;
     try {
       await opening.file.sync();
@@ -156,9 +156,9 @@ export class PooledFile {
   }
 
   close(): void {
-    const opening = this.#opening;
+    const opening = this.#openHandle;
     if (opening === null) return;
-    this.#opening = null;
+    this.#openHandle = null;
     this.#pool.closed(this);
     opening.isReleased = true;
     if (opening.syncs === 0) opening.file.close();
@@ -185,7 +185,7 @@ export class PooledFile {
     const file = this.#pool.disk.open(this.path, this.#isKnownToExist ? 'write' : 'create');
     this.#isKnownToExist = false;
     const opening = { file, syncs: 0, isReleased: false };
-    this.#opening = opening;
+    this.#openHandle = opening;
     this.#pool.opened(this);
     return opening;
   }

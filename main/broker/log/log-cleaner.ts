@@ -30,7 +30,7 @@ export const cleanerDefaults: CleanerSettings = {
   bytesPerSecondMax: Number.MAX_VALUE,
 };
 
-type Work = {
+type RunningPass = {
   readonly log: PartitionLog;
   readonly steps: CleaningPass;
   /** The state of the compaction pass: `ready` to continue, `waiting` for a disk sync, or the failure of that sync. */
@@ -50,7 +50,7 @@ export class LogCleaner {
   readonly #cleanedTo: Map<string, number>;
   /** The names of the logs that the cleaner could not read. They are skipped until the broker restarts. */
   readonly #uncleanable = new Set<string>();
-  #work: Work | null = null;
+  #work: RunningPass | null = null;
   /** The last time at which no log needed compaction. */
   #idleSinceMs = Number.NEGATIVE_INFINITY;
   /** The I/O throttle pauses the cleaner until this time. */
@@ -93,7 +93,7 @@ export class LogCleaner {
   }
 
   /** Advances the current compaction pass and returns the number of bytes read and written. */
-  #advance(work: Work): number {
+  #advance(work: RunningPass): number {
     const { log, steps, state } = work;
     let bytes = 0;
     try {
@@ -139,7 +139,7 @@ export class LogCleaner {
     }
   }
 
-  #chooseWork(logs: readonly PartitionLog[], nowMs: number): Work | null {
+  #chooseWork(logs: readonly PartitionLog[], nowMs: number): RunningPass | null {
     let best: { readonly log: PartitionLog; readonly range: CleaningRange } | null = null;
     for (const log of logs) {
       if (!log.config.isCompacted || this.#uncleanable.has(log.name)) continue;
@@ -151,9 +151,9 @@ export class LogCleaner {
   }
 }
 
-function waitFor(device: Promise<void>, work: Work): void {
+function waitFor(syncDone: Promise<void>, work: RunningPass): void {
   work.state = 'waiting';
-  device.then(
+  syncDone.then(
     () => (work.state = 'ready'),
     (failure: unknown) => (work.state = { failure }),
   );

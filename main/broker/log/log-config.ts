@@ -6,7 +6,7 @@ import type { CompressionType } from '../../wire/records/compression-type.ts';
 
 export type TimestampType = 'CreateTime' | 'LogAppendTime';
 /** The value of `compression.type`. Kafka's `uncompressed` is called `none` here, as in main/wire/records. */
-export type CompressionTarget = CompressionType | 'producer';
+export type TopicCompressionType = CompressionType | 'producer';
 
 export type LogConfig = {
   readonly segmentBytes: number;
@@ -29,7 +29,7 @@ export type LogConfig = {
   readonly minCompactionLagMs: number;
   readonly maxCompactionLagMs: number;
   readonly maxMessageBytes: number;
-  readonly compressionType: CompressionTarget;
+  readonly compressionType: TopicCompressionType;
   readonly compressionGzipLevel: number;
   readonly compressionLz4Level: number;
   readonly compressionZstdLevel: number;
@@ -110,7 +110,7 @@ const numberFields: Readonly<Record<string, NumberField>> = {
   'producer.id.expiration.ms': 'producerIdExpirationMs',
 };
 
-const compressionTargets: readonly CompressionTarget[] = ['producer', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
+const compressionTargets: readonly TopicCompressionType[] = ['producer', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
 /** Builds a LogConfig from topic settings keyed by Kafka's names. Unknown settings are ignored. */
 export function logConfigFromSettings(

@@ -131,7 +131,7 @@ export class LogDirectories {
   ): PartitionLog {
     const name = partitionName(topic, partition);
     const existing = this.#online.find((each) => each.logs.has(name));
-    const directory = existing ?? this.#preferred.get(name) ?? this.#byId(directoryId) ?? this.#emptiest();
+    const directory = existing ?? this.#preferred.get(name) ?? this.#byId(directoryId) ?? this.#leastLoadedDirectory();
     const log = directory.createLog(topic, partition, topicId, config);
     this.#preferred.delete(name);
     return log;
@@ -261,7 +261,7 @@ export class LogDirectories {
    * The uncordoned directory with the fewest logs, counting future logs. Falls back to the metadata directory if all
    * are cordoned.
    */
-  #emptiest(): LogDirectory {
+  #leastLoadedDirectory(): LogDirectory {
     const sizeOf = ({ logs, futures }: LogDirectory): number => logs.size + futures.size;
     const open = this.#online.filter(({ path }) => !this.#cordoned.has(path));
     const first = open[0] ?? this.main;

@@ -85,7 +85,7 @@ export type ActiveProducer = {
   readonly currentTxnStartOffset: number;
 };
 
-export type SegmentView = {
+export type SegmentSummary = {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
   readonly largestTimestamp: number;

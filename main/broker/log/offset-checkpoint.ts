@@ -31,7 +31,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
   /** The entries last written, or null if the file's contents are unknown. */
   #written: Lines<Log> | null = null;
   /** The names of the logs that may have an entry in the file. */
-  #named: ReadonlySet<string> = new Set();
+  #namesInFile: ReadonlySet<string> = new Set();
   /**
    * A token that identifies the background write in progress. A write that finishes and finds a different token here
    * has been superseded, and must not replace the file.
@@ -47,7 +47,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
   read(): Map<string, number> {
     try {
       const offsets = readOffsetCheckpoint(this.#options.disk, this.#path) ?? new Map<string, number>();
-      this.#named = new Set(offsets.keys());
+      this.#namesInFile = new Set(offsets.keys());
       return offsets;
     } catch (error) {
       if (!(error instanceof DamagedCheckpointError)) throw error;
@@ -58,7 +58,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
 
   /** Whether the file, or a write in progress, may have an entry for the log. */
   mayContain(log: string): boolean {
-    return this.#named.has(log);
+    return this.#namesInFile.has(log);
   }
 
   /** Writes the file if it changed, and blocks until it is synced. */
@@ -70,7 +70,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
     this.#written = null;
     this.#options.disk.writeFileAtomic(this.#path, Buffer.from(text));
     this.#written = lines;
-    this.#named = named;
+    this.#namesInFile = named;
   }
 
   /**
@@ -85,12 +85,12 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
     const write = {};
     this.#activeWrite = write;
     this.#written = null;
-    this.#named = new Set([...this.#named, ...named]);
+    this.#namesInFile = new Set([...this.#namesInFile, ...named]);
     try {
       await this.#replace(text, () => this.#activeWrite === write);
       if (this.#activeWrite !== write) return;
       this.#written = lines;
-      this.#named = named;
+      this.#namesInFile = named;
     } finally {
       if (this.#activeWrite === write) this.#activeWrite = null;
     }

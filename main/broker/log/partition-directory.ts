@@ -77,10 +77,10 @@ export class PartitionDirectory implements DeferredWriter {
    */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
-  #incomplete: DeferredFileCreator | null = null;
+  #deferredFileCreator: DeferredFileCreator | null = null;
   #removals: readonly Removal[] = none;
   /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
-  #found: readonly MetadataFileName[] = none;
+  #preexistingFiles: readonly MetadataFileName[] = none;
 
   constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: FailureListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
@@ -99,7 +99,7 @@ export class PartitionDirectory implements DeferredWriter {
    * may be unsynced after a crash, and also if the log was empty at a clean shutdown.
    */
   noteUnsyncedFiles(): void {
-    for (const name of this.#found) this.#unsyncedFiles[name] = ++this.#changeCount;
+    for (const name of this.#preexistingFiles) this.#unsyncedFiles[name] = ++this.#changeCount;
     this.#isTopicIdUnsynced = this.#unsyncedFiles[partitionMetadataName] > 0;
   }
 
@@ -118,7 +118,7 @@ export class PartitionDirectory implements DeferredWriter {
   openTopicId(name: string, topicId: TopicId | null, mayBeTorn: boolean): TopicId | null {
     const path = joinPath(this.path, partitionMetadataName);
     const written = this.isNew ? null : readPartitionMetadata(this.#disk, path, { mayBeTorn });
-    if (written !== null) this.#found = [...this.#found, partitionMetadataName];
+    if (written !== null) this.#preexistingFiles = [...this.#preexistingFiles, partitionMetadataName];
     const stored = written ?? (this.isNew || !mayBeTorn ? null : (this.#topicIds?.find(name) ?? null));
     if (stored !== null && topicId !== null && topicId !== stored) {
       throw new LogError(
@@ -158,7 +158,7 @@ export class PartitionDirectory implements DeferredWriter {
     }
     const loaded = loadEpochs(this.#disk, joinPath(this.path, epochCheckpointName));
     if (!loaded.isDamaged) this.#storedEpochs = [...loaded.epochs.entries];
-    if (!loaded.isMissing) this.#found = [...this.#found, epochCheckpointName];
+    if (!loaded.isMissing) this.#preexistingFiles = [...this.#preexistingFiles, epochCheckpointName];
     return loaded;
   }
 
@@ -230,14 +230,14 @@ export class PartitionDirectory implements DeferredWriter {
    * for these files.
    */
   completeLater(files: DeferredFileCreator): void {
-    if (this.#incomplete !== null) return;
-    this.#incomplete = files;
+    if (this.#deferredFileCreator !== null) return;
+    this.#deferredFileCreator = files;
     this.#deferredWrites.add(this);
   }
 
   #completeFiles(): void {
-    this.#incomplete?.completeFiles();
-    this.#incomplete = null;
+    this.#deferredFileCreator?.completeFiles();
+    this.#deferredFileCreator = null;
     this.#writeDeferredEpochs();
     if (this.#lacksEpochFile) this.createEpochFile();
   }

@@ -52,7 +52,7 @@ import type {
   EpochEntry,
   ReadLimit,
   ReadResult,
-  SegmentView,
+  SegmentSummary,
   TimestampAndOffset,
   TimestampQuery,
   VerificationGuard,
@@ -208,7 +208,7 @@ export class PartitionLog implements FailureListener {
     return this.#epochs.entries;
   }
 
-  get segments(): SegmentView[] {
+  get segments(): SegmentSummary[] {
     return this.#segments.views();
   }
 
@@ -220,8 +220,8 @@ export class PartitionLog implements FailureListener {
   appendAsLeader(records: Buffer, options: AppendAsLeaderOptions): AppendResult {
     this.#requireUsable();
     const nowMs = this.#environment.clock.wallMs();
-    const facts = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs };
-    const validated = validateAsLeader(records, options, facts);
+    const appendContext = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs };
+    const validated = validateAsLeader(records, options, appendContext);
     if (validated.recordCount === 0) return emptyAppendResult(this.#logEndOffset, this.#logStartOffset);
     const duplicate = this.#append(validated, options.origin, options);
     if (duplicate !== null) return duplicateAppendResult(duplicate, validated, this.#logStartOffset);
@@ -237,7 +237,7 @@ export class PartitionLog implements FailureListener {
     try {
       return this.#appendAsFollower(records, leaderEpoch);
     } catch (error) {
-      if (!(error instanceof UnexpectedAppendOffsetError) || !this.#beginsWithin(error)) throw error;
+      if (!(error instanceof UnexpectedAppendOffsetError) || !this.#startsInsideBatch(error)) throw error;
       // This log is empty and starts in the middle of the fetched batch, which happens after DeleteRecords on the
       // leader. As in Kafka, restart the log at the batch's base offset, or the batch could never be appended.
       this.truncateFullyAndStartAt(error.firstOffset, this.#logStartOffset);
@@ -245,15 +245,15 @@ export class PartitionLog implements FailureListener {
     }
   }
 
-  #beginsWithin({ firstOffset, lastOffset }: UnexpectedAppendOffsetError): boolean {
+  #startsInsideBatch({ firstOffset, lastOffset }: UnexpectedAppendOffsetError): boolean {
     const isEmpty = this.#logEndOffset === this.#logStartOffset;
     return isEmpty && firstOffset < this.#logEndOffset && lastOffset >= this.#logEndOffset;
   }
 
   #appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null): AppendResult | null {
     return appendInParts(records, this.#config.segmentBytes, (part) => {
-      const facts = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs: 0 };
-      const validated = validateAsFollower(part, leaderEpoch, facts);
+      const appendContext = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs: 0 };
+      const validated = validateAsFollower(part, leaderEpoch, appendContext);
       if (validated.records.length === 0) return null;
       this.#append(validated, 'replication', { transactionVersion: -1 });
       return toAppendResult(validated, this.#logStartOffset);
@@ -314,7 +314,7 @@ export class PartitionLog implements FailureListener {
     }
     if (offset <= this.#logStartOffset) return false;
     this.#logStartOffset = toOffset(offset);
-    this.#syncFirstFiles();
+    this.#syncMetadataIfNeverFlushed();
     this.#durability.raiseTo(minOffset(this.#logStartOffset, this.#logEndOffset));
     if (this.#epochs.truncateFromStart(offset)) this.#directory.writeEpochs(this.#epochs.entries);
     this.#producers.onLogStartOffset(offset);
@@ -329,7 +329,7 @@ export class PartitionLog implements FailureListener {
     assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);
     if (offset >= this.#logEndOffset) {
       // Remove any epoch that was assigned but has no records.
-      if (this.#epochs.truncateFromEnd(offset)) this.#noteEpochs();
+      if (this.#epochs.truncateFromEnd(offset)) this.#scheduleEpochWrite();
       return false;
     }
     if (offset < this.#segments.first.baseOffset) {
@@ -339,12 +339,12 @@ export class PartitionLog implements FailureListener {
     this.#tail.truncateTo(offset);
     this.#guarded(() => this.#lifecycle.truncateTo(offset));
     this.#logEndOffset = toOffset(offset);
-    const isBelowSafe = this.#durability.lowerTo(this.#logEndOffset);
+    const isRecoveryPointLowered = this.#durability.lowerTo(this.#logEndOffset);
     this.#logStartOffset = minOffset(this.#logStartOffset, this.#logEndOffset);
     if (this.#epochs.truncateFromEnd(offset)) this.#directory.writeEpochs(this.#epochs.entries);
     this.#rebuildProducers();
     this.updateHighWatermark(this.#highWatermark);
-    if (isBelowSafe) this.#onRecoveryPointLowered();
+    if (isRecoveryPointLowered) this.#onRecoveryPointLowered();
     return true;
   }
 
@@ -358,7 +358,7 @@ export class PartitionLog implements FailureListener {
     this.#logEndOffset = toOffset(offset);
     this.#logStartOffset = toOffset(logStartOffset);
     this.#durability.lowerTo(this.#logEndOffset);
-    this.#syncFirstFiles();
+    this.#syncMetadataIfNeverFlushed();
     this.#durability.raiseTo(this.#logEndOffset);
     this.#producers.truncateFullyAndStartAt(offset);
     this.#lifecycle.begin(this.#logEndOffset).createFiles();
@@ -371,7 +371,7 @@ export class PartitionLog implements FailureListener {
    * Call this before raising the recovery point without a flush. Startup assumes that partition.metadata is intact
    * whenever the recovery point is above 0, so the file must be synced first.
    */
-  #syncFirstFiles(): void {
+  #syncMetadataIfNeverFlushed(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
   }
 
@@ -380,7 +380,7 @@ export class PartitionLog implements FailureListener {
    * followers can find the offset at which their logs diverge.
    */
   assignEpoch(leaderEpoch: LeaderEpoch, startOffset: Offset): void {
-    if (this.#epochs.assign(leaderEpoch, startOffset)) this.#noteEpochs();
+    if (this.#epochs.assign(leaderEpoch, startOffset)) this.#scheduleEpochWrite();
   }
 
   /**
@@ -657,7 +657,7 @@ export class PartitionLog implements FailureListener {
   #noteEpoch(batch: RecordBatch): void {
     const epoch = batch.partitionLeaderEpoch;
     if (epoch < 0 || epoch === this.#epochs.latestEpoch) return;
-    if (this.#epochs.assign(epoch, batch.baseOffset)) this.#noteEpochs();
+    if (this.#epochs.assign(epoch, batch.baseOffset)) this.#scheduleEpochWrite();
   }
 
   /**
@@ -691,7 +691,7 @@ export class PartitionLog implements FailureListener {
    * Schedules a write of leader-epoch-checkpoint. Deferring the write is safe, because recovery rebuilds the leader
    * epochs above the recovery point from the batches.
    */
-  #noteEpochs(): void {
+  #scheduleEpochWrite(): void {
     this.#directory.deferEpochWrite(() => this.#epochs.entries);
   }
 

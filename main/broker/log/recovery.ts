@@ -84,7 +84,7 @@ export function reportRecovery(
 
 class Recovery {
   readonly #options: RecoveryOptions;
-  readonly #found: PreloadedLogState;
+  readonly #preloaded: PreloadedLogState;
   /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
   readonly #marks: UnsyncedChangeMarkers;
@@ -103,14 +103,14 @@ class Recovery {
 
   constructor(options: RecoveryOptions, found: PreloadedLogState) {
     this.#options = options;
-    this.#found = found;
+    this.#preloaded = found;
     this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());
     this.#marks = new UnsyncedChangeMarkers(options.environment.pool.disk, options.directory, this.#names);
   }
 
   load(): LoadedLog {
     const { hadCleanShutdown, logStartOffset } = this.#options;
-    const { epochs } = this.#found;
+    const { epochs } = this.#preloaded;
     const checkpointed = epochs.entries.slice();
     // This must precede `#loadSegments`, which recovers segments with a missing index and must not check their batches
     // against stale epochs.
@@ -122,7 +122,7 @@ class Recovery {
     const end = this.#endOfSegments();
     const active = this.#segments.at(-1) ?? this.#addFirstSegment();
     const logEndOffset = end ?? active.nextOffset();
-    this.#settleMarks(active);
+    this.#updateMarkers(active);
     const newStart = maxOffset(logStartOffset, this.#segments[0]?.baseOffset ?? logStartOffset);
     epochs.truncateFromEnd(logEndOffset);
     epochs.truncateFromStart(logStartOffset);
@@ -148,7 +148,7 @@ class Recovery {
    * Brings the marker files (see UnsyncedChangeMarkers) up to date after recovery. Removes the markers of segment rolls
    * that are synced or were undone, and marks a truncation made by recovery as unsynced.
    */
-  #settleMarks(active: Segment): void {
+  #updateMarkers(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
     // Sync the deletions, so that a second power loss cannot restore the dropped segments after new appends.
     if (this.#deletedPaths.length > 0) environment.pool.disk.syncDirectory(directory);
@@ -262,7 +262,7 @@ class Recovery {
    */
   #forgetUncertainEpochs(): void {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    const { epochs } = this.#found;
+    const { epochs } = this.#preloaded;
     if (!hadCleanShutdown) epochs.truncateFromEnd(recoveryPoint);
   }
 
@@ -311,7 +311,7 @@ class Recovery {
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
-    const { epochs } = this.#found;
+    const { epochs } = this.#preloaded;
     for (let index = from; ; index++) {
       const segment = this.#segments[index];
       const end = this.#segments[index + 1]?.baseOffset;
@@ -357,14 +357,14 @@ class Recovery {
       isActive,
       onBatch: (batch) => {
         const epoch = batch.partitionLeaderEpoch;
-        const latest = this.#found.epochs.latestEpoch;
+        const latest = this.#preloaded.epochs.latestEpoch;
         if (!hadCleanShutdown && epoch >= 0 && epoch < (latest ?? -1) && batch.baseOffset >= recoveryPoint) {
           throw corruptRecord(`a batch of epoch ${epoch} follows the start of epoch ${latest ?? -1}`);
         }
         if (epoch >= 0 && (latest === null || epoch > latest)) {
-          this.#found.epochs.assign(epoch, batch.baseOffset);
+          this.#preloaded.epochs.assign(epoch, batch.baseOffset);
         }
-        const aborted = producers.state.replay(batch, this.#found.name);
+        const aborted = producers.state.replay(batch, this.#preloaded.name);
         if (aborted !== null) segment.transactionIndex.append(aborted);
         producers.mapEndOffset = batch.nextOffset;
       },
@@ -391,7 +391,7 @@ class Recovery {
    */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;
-    const { epochs } = this.#found;
+    const { epochs } = this.#preloaded;
     const last = this.#segments.at(-1);
     if (last === undefined) return null;
     const end = this.#producers === null ? last.nextOffset() : toOffset(this.#producers.mapEndOffset);
@@ -404,7 +404,7 @@ class Recovery {
 
   #addFirstSegment(): Segment {
     const { environment, directory, config, logStartOffset } = this.#options;
-    const { isNew } = this.#found;
+    const { isNew } = this.#preloaded;
     const names = isNew ? new Set<string>() : undefined;
     const segment = new Segment({ environment, directory, baseOffset: logStartOffset, config, names });
     if (isNew) segment.createLogFile();
@@ -417,7 +417,7 @@ class Recovery {
     rebuildProducerState({
       producers,
       segments: this.#segments,
-      name: this.#found.name,
+      name: this.#preloaded.name,
       logStartOffset: start,
       logEndOffset: end,
       nowMs: this.#options.environment.clock.wallMs(),

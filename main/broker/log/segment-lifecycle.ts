@@ -65,12 +65,12 @@ export class SegmentLifecycle {
   truncateTo(offset: number): void {
     const { segments, directory, durability, marks } = this.#options;
     durability.noteRemoval();
-    const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
-    this.drop(behind.toReversed());
+    const laterSegments = segments.removeFrom(segments.floorIndex(offset) + 1);
+    this.drop(laterSegments.toReversed());
     marks.removeEnds(segments.active.baseOffset);
     // Sync the removal of the later segments before truncating this one. Otherwise a power loss could keep the
     // truncation but restore the later segments, leaving a hole in the log.
-    if (behind.length > 0) directory.syncNow();
+    if (laterSegments.length > 0) directory.syncNow();
     marks.noteTruncation();
     segments.active.truncateTo(offset);
   }

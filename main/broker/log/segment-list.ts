@@ -3,7 +3,7 @@
 
 import { present } from '../../core/assert.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
-import type { AbortedTransaction, SegmentView } from './log-types.ts';
+import type { AbortedTransaction, SegmentSummary } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
 export class SegmentList {
@@ -39,7 +39,7 @@ export class SegmentList {
     return this.#segments.filter((segment) => segment.isUnsynced);
   }
 
-  views(): SegmentView[] {
+  views(): SegmentSummary[] {
     return this.#segments.map((segment) => ({
       baseOffset: segment.baseOffset,
       sizeBytes: segment.sizeBytes,

@@ -24,12 +24,12 @@ export function zeroPaddedOffset(offset: number): string {
  * A cache of the file names for base offset 0, keyed by suffix. Most partitions have a segment at offset 0, and they
  * share these strings to save memory.
  */
-const firstNames = new Map<string, string>();
+const zeroOffsetNames = new Map<string, string>();
 
 export function segmentFileName(baseOffset: number, ending: string): string {
   if (baseOffset !== 0) return zeroPaddedOffset(baseOffset) + ending;
-  let name = firstNames.get(ending);
-  if (name === undefined) firstNames.set(ending, (name = zeroPaddedOffset(0) + ending));
+  let name = zeroOffsetNames.get(ending);
+  if (name === undefined) zeroOffsetNames.set(ending, (name = zeroPaddedOffset(0) + ending));
   return name;
 }
 

@@ -27,12 +27,12 @@ export type SegmentRecoveryOptions = {
  * that the checkpoint also has all earlier epochs of the segment, provided that the machine has not lost power.
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
-  let isNamed = false;
+  let matchesCheckpoint = false;
   const end = forEachBatchHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
     const { lastOffset, partitionLeaderEpoch } = header;
-    isNamed = lastOffset < nextBaseOffset && checkpoint.epochForOffset(lastOffset) === partitionLeaderEpoch;
+    matchesCheckpoint = lastOffset < nextBaseOffset && checkpoint.epochForOffset(lastOffset) === partitionLeaderEpoch;
   });
-  return isNamed && end === segment.sizeBytes;
+  return matchesCheckpoint && end === segment.sizeBytes;
 }
 
 /** Recovers the segment and returns the number of bytes truncated. */

@@ -589,8 +589,8 @@ function endOfBatches(
   let end = start;
   let previousOffset = -1;
   while (chunk.length - end >= headerUpToMagicBytes) {
-    const isWhole = isHeaderPlausible(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
-    if (!isWhole) return end;
+    const isComplete = isHeaderPlausible(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
+    if (!isComplete) return end;
     const { sizeInBytes, lastOffset } = batch;
     if (end + sizeInBytes - start > maxBytes && !(minOneBatch && end === start)) return end;
     if (lastOffset >= limitOffset || lastOffset <= previousOffset) return end;

@@ -27,7 +27,7 @@ const slabBytes = 64 * 1024;
  * Caching a large append without copying it keeps its whole request frame in memory. That is allowed only if the frame
  * is at most this fraction of the cache size.
  */
-const framePartMax = 1 / 4;
+const frameFractionMax = 1 / 4;
 /** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */
 const queueEntriesMax = 65_536;
 const nothing = Buffer.alloc(0);
@@ -99,7 +99,7 @@ export class TailCache {
     if (this.#queue.at(-1)?.records.buffer === records.buffer) return { records, heldBytes: 0 };
     if (frameBytes <= length * retentionRatioMax) return { records, heldBytes: frameBytes };
     if (length > slabBytes / 4) {
-      if (frameBytes <= this.#bytesMax * framePartMax) return { records, heldBytes: frameBytes };
+      if (frameBytes <= this.#bytesMax * frameFractionMax) return { records, heldBytes: frameBytes };
       return { records: Buffer.from(records), heldBytes: length };
     }
     if (this.#slabUsed + length > this.#slab.length) {

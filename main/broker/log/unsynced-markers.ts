@@ -14,7 +14,7 @@ import { joinPath } from './segment-names.ts';
  * power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
-const cutName = '.highwater-unsynced-cut';
+const truncationMarkerName = '.highwater-unsynced-cut';
 
 const none: readonly number[] = [];
 
@@ -28,7 +28,7 @@ export class UnsyncedChangeMarkers {
   constructor(disk: Disk, directory: string, names: readonly string[]) {
     this.#disk = disk;
     this.#directory = directory;
-    this.#hasTruncation = names.includes(cutName);
+    this.#hasTruncation = names.includes(truncationMarkerName);
     for (const name of names) {
       const digits = name.startsWith(rollPrefix) ? name.slice(rollPrefix.length) : '';
       if (/^[1-9]\d*$/.test(digits)) this.#ends = [...this.#ends, Number(digits)];
@@ -52,7 +52,7 @@ export class UnsyncedChangeMarkers {
   }
 
   noteTruncation(): void {
-    if (!this.#hasTruncation) this.#create(cutName);
+    if (!this.#hasTruncation) this.#create(truncationMarkerName);
     this.#hasTruncation = true;
   }
 
@@ -74,7 +74,7 @@ export class UnsyncedChangeMarkers {
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);
-    if (this.#hasTruncation) this.#disk.remove(joinPath(this.#directory, cutName));
+    if (this.#hasTruncation) this.#disk.remove(joinPath(this.#directory, truncationMarkerName));
     this.#hasTruncation = false;
   }
 

@@ -25,7 +25,7 @@ export type TopicChange = {
   readonly partitions: ReadonlyMap<number, PartitionRegistration>;
 };
 
-export type LocalPartition = {
+export type LocalPartitionChange = {
   readonly topic: string;
   readonly topicId: TopicId;
   readonly partition: number;
@@ -39,9 +39,9 @@ export type RemovedPartition = { readonly topic: string; readonly topicId: Topic
 /** The partitions that one broker must lead, follow or remove after a delta. */
 export type LocalReplicaChanges = {
   /** The changed partitions that this broker now leads. */
-  readonly leading: readonly LocalPartition[];
+  readonly leading: readonly LocalPartitionChange[];
   /** The changed partitions that this broker hosts but does not lead. */
-  readonly following: readonly LocalPartition[];
+  readonly following: readonly LocalPartitionChange[];
   readonly removed: readonly RemovedPartition[];
 };
 
@@ -163,8 +163,8 @@ export class TopicsDelta {
   }
 
   #findLocal(brokerId: number): LocalReplicaChanges {
-    const leading: LocalPartition[] = [];
-    const following: LocalPartition[] = [];
+    const leading: LocalPartitionChange[] = [];
+    const following: LocalPartitionChange[] = [];
     const removed: RemovedPartition[] = [];
     for (const { id, name, partitions } of this.#deleted.values()) {
       for (const [partition, registration] of partitions) {

@@ -2,7 +2,7 @@
 // `kafka.server:type=group-coordinator-metrics` MBeans.
 
 import type { GroupCounts } from '../coordinators/group/group-counts.ts';
-import type { MBeanDomainAndType, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanSampleCollector } from './mbean-readings.ts';
 
 const manager: MBeanDomainAndType = ['kafka.coordinator.group', 'GroupMetadataManager'];
 const coordinator: MBeanDomainAndType = ['kafka.server', 'group-coordinator-metrics'];
@@ -14,7 +14,10 @@ const statesOf = {
   streams: ['Empty', 'NotReady', 'Assigning', 'Reconciling', 'Stable', 'Dead'],
 } as const;
 
-export function collectGroupMetrics(readings: MBeanReadings, { byTypeAndState, offsetCount }: GroupCounts): void {
+export function collectGroupMetrics(
+  readings: MBeanSampleCollector,
+  { byTypeAndState, offsetCount }: GroupCounts,
+): void {
   const count = (type: string, state: string): number => byTypeAndState.get(type)?.get(state) ?? 0;
   const total = (type: string): number => [...(byTypeAndState.get(type)?.values() ?? [])].reduce((a, b) => a + b, 0);
   readings.gauge(manager, 'NumGroups', total('classic'));

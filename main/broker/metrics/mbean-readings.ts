@@ -27,13 +27,13 @@ export const histogramQuantiles: readonly (readonly [label: string, quantile: nu
 /** An MBean's domain and type, such as `kafka.server` and `BrokerTopicMetrics`. */
 export type MBeanDomainAndType = readonly [domain: string, type: string];
 
-export class MBeanReadings {
+export class MBeanSampleCollector {
   readonly #families = new Map<string, SampleFamily>();
   /**
    * The sample families by their original name, before it is converted to a Prometheus name. This cache avoids
    * repeating the conversion for each of thousands of partitions.
    */
-  readonly #bySpelling = new Map<string, SampleFamily>();
+  readonly #byRawName = new Map<string, SampleFamily>();
 
   /** The families, in the order in which they were first added. */
   get families(): Iterable<SampleFamily> {
@@ -87,16 +87,16 @@ export class MBeanReadings {
     this.#add(type, name, () => help, labels, value);
   }
 
-  #add(type: SampleType, spelling: string, help: () => string, labels: MetricLabels, value: number): void {
-    const family = this.#bySpelling.get(spelling) ?? this.#familyOf(type, spelling, help);
+  #add(type: SampleType, rawName: string, help: () => string, labels: MetricLabels, value: number): void {
+    const family = this.#byRawName.get(rawName) ?? this.#familyOf(type, rawName, help);
     if (family.type === type) family.samples.push({ labels, value });
   }
 
-  #familyOf(type: SampleType, spelling: string, help: () => string): SampleFamily {
-    const name = spelling.toLowerCase().replace(/[^a-z0-9_]/g, '_');
+  #familyOf(type: SampleType, rawName: string, help: () => string): SampleFamily {
+    const name = rawName.toLowerCase().replace(/[^a-z0-9_]/g, '_');
     const family = this.#families.get(name) ?? { name, type, help: help(), samples: [] };
     this.#families.set(name, family);
-    this.#bySpelling.set(spelling, family);
+    this.#byRawName.set(rawName, family);
     return family;
   }
 }

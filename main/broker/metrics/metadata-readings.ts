@@ -5,7 +5,7 @@ import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';
 import type { QuorumReport } from '../contract.ts';
-import type { MBeanDomainAndType, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanSampleCollector } from './mbean-readings.ts';
 
 const controller: MBeanDomainAndType = ['kafka.controller', 'KafkaController'];
 const raft: MBeanDomainAndType = ['kafka.server', 'raft-metrics'];
@@ -22,7 +22,7 @@ export type MetadataMetricSources = {
   readonly wallMs: number;
 };
 
-export function collectMetadataMetrics(readings: MBeanReadings, sources: MetadataMetricSources): void {
+export function collectMetadataMetrics(readings: MBeanSampleCollector, sources: MetadataMetricSources): void {
   const { image, lastOffset, wallMs } = sources;
   const { lastContainedLogTimeMs } = image.provenance;
   const lagMs = sources.isActiveController || lastContainedLogTimeMs < 0 ? 0 : wallMs - lastContainedLogTimeMs;
@@ -39,7 +39,7 @@ export function collectMetadataMetrics(readings: MBeanReadings, sources: Metadat
   readQuorum(readings, sources);
 }
 
-function readBrokers(readings: MBeanReadings, { cluster }: MetadataImage): void {
+function readBrokers(readings: MBeanSampleCollector, { cluster }: MetadataImage): void {
   const brokers = [...cluster.brokers.values()];
   const stopping = brokers.filter((each) => each.inControlledShutdown).length;
   readings.gauge(controller, 'FencedBrokerCount', brokers.filter((each) => each.isFenced).length);
@@ -47,7 +47,7 @@ function readBrokers(readings: MBeanReadings, { cluster }: MetadataImage): void 
   readings.gauge(controller, 'ControlledShutdownBrokerCount', stopping);
 }
 
-function readPartitions(readings: MBeanReadings, { topics }: MetadataImage): void {
+function readPartitions(readings: MBeanSampleCollector, { topics }: MetadataImage): void {
   let [partitions, offline, imbalanced] = [0, 0, 0];
   for (const topic of topics.byId.values()) {
     for (const partition of topic.partitions.values()) {
@@ -62,7 +62,7 @@ function readPartitions(readings: MBeanReadings, { topics }: MetadataImage): voi
   readings.gauge(controller, 'PreferredReplicaImbalanceCount', imbalanced);
 }
 
-function readQuorum(readings: MBeanReadings, { quorum, nodeId, voterCount }: MetadataMetricSources): void {
+function readQuorum(readings: MBeanSampleCollector, { quorum, nodeId, voterCount }: MetadataMetricSources): void {
   if (quorum === null) return;
   const votesForItself = quorum.role === 'leader' || quorum.role === 'candidate';
   readings.attribute(raft, 'current-state-info', 1, { state: quorumState(quorum) });

@@ -6,7 +6,7 @@ import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
 import { HttpServer, type HttpPage } from '../../wire/net/http-server.ts';
 import { collectMetadataMetrics, type MetadataMetricSources } from './metadata-readings.ts';
-import { MBeanReadings } from './mbean-readings.ts';
+import { MBeanSampleCollector } from './mbean-readings.ts';
 import { prometheusContentType, formatPrometheusText } from './prometheus-text.ts';
 import { collectServerMetrics, type ServerMetricSources } from './server-readings.ts';
 
@@ -17,7 +17,7 @@ export type MetricsSources = {
    * Adds the replica and group metrics to `readings`. The iterator yields after each partition, so that the caller can
    * let other work run.
    */
-  readonly services: (readings: MBeanReadings) => Iterable<unknown>;
+  readonly services: (readings: MBeanSampleCollector) => Iterable<unknown>;
 };
 
 /**
@@ -42,7 +42,7 @@ export async function startMetricsServer(
 }
 
 async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpPage> {
-  const readings = new MBeanReadings();
+  const readings = new MBeanSampleCollector();
   await runInTimeSlices(clock, sources.services(readings));
   collectMetadataMetrics(readings, sources.metadata());
   collectServerMetrics(readings, sources.servers());

@@ -10,7 +10,7 @@ import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
-import { MBeanReadings } from './mbean-readings.ts';
+import { MBeanSampleCollector } from './mbean-readings.ts';
 import { formatPrometheusText } from './prometheus-text.ts';
 
 type Families = ReadonlyMap<string, ParsedFamily>;
@@ -170,7 +170,7 @@ describe('broker metrics', () => {
 
 describe('formatPrometheusText', () => {
   it('escapes label values and formats infinity as Prometheus expects', () => {
-    const readings = new MBeanReadings();
+    const readings = new MBeanSampleCollector();
     const topic = 'a"b\\c\nd';
     readings.gauge(['kafka.log', 'Log'], 'Size', Infinity, { topic });
     const text: string[] = [];

@@ -6,7 +6,7 @@ import { isReassigning } from '../metadata/topics-image.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TopicCounters } from '../replication/replication-counters.ts';
-import type { MBeanDomainAndType, MetricLabels, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MetricLabels, MBeanSampleCollector } from './mbean-readings.ts';
 
 const topicMetrics: MBeanDomainAndType = ['kafka.server', 'BrokerTopicMetrics'];
 const replicaManager: MBeanDomainAndType = ['kafka.server', 'ReplicaManager'];
@@ -20,7 +20,7 @@ const logManager: MBeanDomainAndType = ['kafka.log', 'LogManager'];
  * work run.
  */
 export function* collectReplicaMetrics(
-  readings: MBeanReadings,
+  readings: MBeanSampleCollector,
   replicas: ReplicaManager,
   image: MetadataImage,
 ): Generator<void> {
@@ -44,7 +44,7 @@ export function* collectReplicaMetrics(
   }
 }
 
-function readTopic(readings: MBeanReadings, counters: TopicCounters, keys: MetricLabels): void {
+function readTopic(readings: MBeanSampleCollector, counters: TopicCounters, keys: MetricLabels): void {
   const meter = (name: string, count: number): void => readings.meter(topicMetrics, name, count, keys);
   meter('MessagesInPerSec', counters.messagesIn);
   meter('BytesInPerSec', counters.bytesIn);
@@ -56,7 +56,11 @@ function readTopic(readings: MBeanReadings, counters: TopicCounters, keys: Metri
   meter('FailedFetchRequestsPerSec', counters.failedFetchRequests);
 }
 
-function* readReplicaManager(readings: MBeanReadings, replicas: ReplicaManager, image: MetadataImage): Generator<void> {
+function* readReplicaManager(
+  readings: MBeanSampleCollector,
+  replicas: ReplicaManager,
+  image: MetadataImage,
+): Generator<void> {
   const counts = { partitions: 0, leaders: 0, underReplicated: 0, underMinIsr: 0, atMinIsr: 0, reassigning: 0 };
   let producerIds = 0;
   for (const partition of replicas.partitions()) {
@@ -85,7 +89,7 @@ function* readReplicaManager(readings: MBeanReadings, replicas: ReplicaManager, 
   readings.meter(replicaManager, 'FailedIsrUpdatesPerSec', replicas.isrCounters.failedUpdates);
 }
 
-function readPartition(readings: MBeanReadings, partition: Partition): void {
+function readPartition(readings: MBeanSampleCollector, partition: Partition): void {
   const { log, topic } = partition;
   const keys = { topic, partition: String(partition.partition) };
   const isr = isrStatus(partition);

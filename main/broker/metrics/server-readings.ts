@@ -6,7 +6,7 @@ import { findApi } from '../../wire/protocol/api-keys.ts';
 import type { ApiCounters, ServerCounters } from '../../wire/net/server-counters.ts';
 import type { ProcessUsage } from '../../runtime/runtime.ts';
 import type { LifecyclePhase } from '../registration/lifecycle.ts';
-import { histogramQuantiles, type MBeanDomainAndType, type MBeanReadings } from './mbean-readings.ts';
+import { histogramQuantiles, type MBeanDomainAndType, type MBeanSampleCollector } from './mbean-readings.ts';
 
 const requestMetrics: MBeanDomainAndType = ['kafka.network', 'RequestMetrics'];
 const socketServer: MBeanDomainAndType = ['kafka.server', 'socket-server-metrics'];
@@ -19,7 +19,7 @@ export type ServerMetricSources = {
   readonly monotonicMs: number;
 };
 
-export function collectServerMetrics(readings: MBeanReadings, sources: ServerMetricSources): void {
+export function collectServerMetrics(readings: MBeanSampleCollector, sources: ServerMetricSources): void {
   const byApi = new Map<number, ApiCounters[]>();
   for (const [, counters] of sources.servers) {
     for (const [apiKey, ofApi] of counters.byApi) byApi.set(apiKey, [...(byApi.get(apiKey) ?? []), ofApi]);
@@ -48,7 +48,12 @@ export function collectServerMetrics(readings: MBeanReadings, sources: ServerMet
   readings.other('gauge', 'highwater_longest_pause_seconds', pause, longestTurnMs / 1000);
 }
 
-function readApi(readings: MBeanReadings, apiKey: number, ofListeners: readonly ApiCounters[], nowMs: number): void {
+function readApi(
+  readings: MBeanSampleCollector,
+  apiKey: number,
+  ofListeners: readonly ApiCounters[],
+  nowMs: number,
+): void {
   const request = findApi(apiKey)?.name ?? String(apiKey);
   const byVersion = new Map<number, number>();
   for (const { requestCountOfVersion } of ofListeners) {

@@ -11,7 +11,7 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 
 const port = 19092;
-const strangers = 50;
+const clientNodeId = 50;
 /** The source address of every client in the simulated network. */
 const loopback = '127.0.0.1';
 
@@ -19,11 +19,11 @@ const loopback = '127.0.0.1';
  * The result of one connection attempt. `respondedMs` is the time until the response, or null if the broker closed the
  * connection instead. `endedMs` is the time until the response or the close.
  */
-type Visit = { readonly respondedMs: number | null; readonly endedMs: number };
+type ConnectionResult = { readonly respondedMs: number | null; readonly endedMs: number };
 
 /** Connects from node 50, sends ApiVersions and leaves the connection open. */
-function visit(cluster: SimulatedCluster, at = port): Promise<Visit> {
-  const { network, clock } = cluster.world.runtimeFor(strangers);
+function connectOnce(cluster: SimulatedCluster, at = port): Promise<ConnectionResult> {
+  const { network, clock } = cluster.world.runtimeFor(clientNodeId);
   const startMs = clock.monotonicMs();
   const elapsed = (): number => Math.round(clock.monotonicMs() - startMs);
   const body = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
@@ -41,8 +41,8 @@ function visit(cluster: SimulatedCluster, at = port): Promise<Visit> {
   );
 }
 
-async function visits(cluster: SimulatedCluster, count: number): Promise<Visit[]> {
-  return cluster.world.settle(Promise.all(Array.from({ length: count }, () => visit(cluster))), 60_000);
+async function connectMany(cluster: SimulatedCluster, count: number): Promise<ConnectionResult[]> {
+  return cluster.world.settle(Promise.all(Array.from({ length: count }, () => connectOnce(cluster))), 60_000);
 }
 
 async function start(properties: Readonly<Record<string, string>> = {}): Promise<SimulatedCluster> {
@@ -66,7 +66,7 @@ async function setQuota(cluster: SimulatedCluster, address: string | null, rate:
   return entries[0]?.errorCode ?? -1;
 }
 
-const quick = (each: Visit): boolean => each.respondedMs !== null && each.respondedMs < 100;
+const quick = (each: ConnectionResult): boolean => each.respondedMs !== null && each.respondedMs < 100;
 
 describe('connection creation rate limits', () => {
   it('max.connection.creation.rate delays each excess connection by at most a second instead of rejecting it', async () => {
@@ -74,7 +74,7 @@ describe('connection creation rate limits', () => {
     await cluster.world.runFor(20_000);
     // The rate is measured over a window of up to 11 seconds, so a limit of 2 per second allows a burst of up to 22
     // connections.
-    const replies = await visits(cluster, 26);
+    const replies = await connectMany(cluster, 26);
     expect(replies.every((each) => each.respondedMs !== null)).toBe(true);
     expect(replies.filter(quick).length).toBeGreaterThanOrEqual(20);
     expect(replies.filter(quick).length).toBeLessThanOrEqual(22);
@@ -87,23 +87,23 @@ describe('connection creation rate limits', () => {
   it("a connection that exceeds its IP's creation rate quota is closed without a response after the throttle time", async () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
-    const replies = await visits(cluster, 14);
+    const replies = await connectMany(cluster, 14);
     const served = replies.filter((each) => each.respondedMs !== null);
     const closed = replies.filter((each) => each.respondedMs === null);
     expect(served.length).toBe(10);
     expect(closed.every((each) => each.endedMs >= 900 && each.endedMs <= 1200)).toBe(true);
     // After the quota is removed, no connection is throttled.
     expect(await setQuota(cluster, loopback, null)).toBe(ErrorCode.NONE);
-    expect((await visits(cluster, 5)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 5)).every(quick)).toBe(true);
   });
 
   it('the default IP quota applies only to addresses that have no quota of their own', async () => {
     const cluster = await start();
     await setQuota(cluster, null, 1);
     await setQuota(cluster, loopback, 1000);
-    expect((await visits(cluster, 20)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 20)).every(quick)).toBe(true);
     await setQuota(cluster, loopback, null);
-    expect((await visits(cluster, 5)).some((each) => each.respondedMs === null)).toBe(true);
+    expect((await connectMany(cluster, 5)).some((each) => each.respondedMs === null)).toBe(true);
     const described = await cluster.send(1, describeClientQuotasApi, {
       components: [{ entityType: 'ip', matchType: 2, match: null }],
       strict: true,
@@ -120,8 +120,8 @@ describe('connection creation rate limits', () => {
 describe('connection count limits', () => {
   it('excess connections wait until max.connections is raised dynamically', async () => {
     const cluster = await start({ 'max.connections': '3' });
-    const completed: Visit[] = [];
-    const all = Array.from({ length: 4 }, () => visit(cluster).then((each) => void completed.push(each)));
+    const completed: ConnectionResult[] = [];
+    const all = Array.from({ length: 4 }, () => connectOnce(cluster).then((each) => void completed.push(each)));
     await cluster.world.runFor(3000);
     // Only two of the three allowed connections are available, because the test's admin client already has one.
     expect(completed.filter(quick).length).toBe(2);
@@ -136,9 +136,9 @@ describe('connection count limits', () => {
 
   it('max.connections.per.ip closes excess connections, and max.connections.per.ip.overrides takes precedence', async () => {
     const few = await start({ 'max.connections.per.ip': '2' });
-    expect((await visits(few, 4)).filter((each) => each.respondedMs === null).length).toBe(3);
+    expect((await connectMany(few, 4)).filter((each) => each.respondedMs === null).length).toBe(3);
     const overridden = { 'max.connections.per.ip': '0', 'max.connections.per.ip.overrides': 'localhost:4,10.0.0.1:9' };
-    expect((await visits(await start(overridden), 4)).filter((each) => each.respondedMs === null).length).toBe(1);
+    expect((await connectMany(await start(overridden), 4)).filter((each) => each.respondedMs === null).length).toBe(1);
   });
 
   it.each([
@@ -159,11 +159,11 @@ describe('a client listener other than the inter-broker listener', () => {
 
   it('has its own connection limit, which can be changed dynamically', async () => {
     const cluster = await start({ ...two, 'listener.name.other.max.connections': '1' });
-    expect(await cluster.world.settle(visit(cluster, otherPort))).toSatisfy(quick);
-    const second = visit(cluster, otherPort);
+    expect(await cluster.world.settle(connectOnce(cluster, otherPort))).toSatisfy(quick);
+    const second = connectOnce(cluster, otherPort);
     let hasResponse = false;
     void second.then(() => (hasResponse = true));
-    expect((await visits(cluster, 5)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 5)).every(quick)).toBe(true);
     await cluster.world.runFor(2000);
     expect(hasResponse).toBe(false);
     const configs = [{ name: 'listener.name.other.max.connections', configOperation: 0, value: '2' }];
@@ -176,12 +176,13 @@ describe('a client listener other than the inter-broker listener', () => {
   it('counts towards max.connections, but never blocks connections to the inter-broker listener', async () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
     // The test's own admin connection already counts towards the limit.
-    expect((await visits(cluster, 1)).every(quick)).toBe(true);
-    const completed: Visit[] = [];
-    for (let count = 0; count < 4; count++) void visit(cluster, otherPort).then((each) => void completed.push(each));
+    expect((await connectMany(cluster, 1)).every(quick)).toBe(true);
+    const completed: ConnectionResult[] = [];
+    for (let count = 0; count < 4; count++)
+      void connectOnce(cluster, otherPort).then((each) => void completed.push(each));
     await cluster.world.runFor(2000);
     expect(completed.length).toBeLessThan(4);
     expect(completed.length).toBeGreaterThan(0);
-    expect(await cluster.world.settle(visit(cluster))).toSatisfy(quick);
+    expect(await cluster.world.settle(connectOnce(cluster))).toSatisfy(quick);
   });
 });

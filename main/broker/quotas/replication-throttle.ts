@@ -17,7 +17,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
   readonly #settings: BrokerSettings;
   readonly #image: () => MetadataImage;
   readonly #rate: QuotaRate;
-  #following: {
+  #cachedConfig: {
     readonly of: MetadataImage['configs'] | null;
     readonly bound: number;
     /** The throttled partitions of each topic. Null means all partitions. */
@@ -58,8 +58,8 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
 
   #current() {
     const { configs } = this.#image();
-    if (this.#following.of !== configs) this.#following = { of: configs, ...this.#read() };
-    return this.#following;
+    if (this.#cachedConfig.of !== configs) this.#cachedConfig = { of: configs, ...this.#read() };
+    return this.#cachedConfig;
   }
 
   #read() {

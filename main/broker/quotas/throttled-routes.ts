@@ -73,7 +73,7 @@ function throttled(
         // The consumer is over its quota, so drop the records from the response and stop counting their bytes. The
         // consumer fetches them again after the throttle time.
         quotas.unrecord('consumer_byte_rate', context, bytes);
-        finished = emptied(original as FetchRequest, response as Writable<FetchResponse>);
+        finished = emptyThrottledResponse(original as FetchRequest, response as Writable<FetchResponse>);
       }
     }
     if (throttleMs <= 0) return finished;
@@ -114,7 +114,10 @@ function sizeOf(records: unknown): number {
  * Builds the empty response that Kafka sends to a throttled consumer. It keeps the session id of an incremental fetch.
  * For a full fetch, it reports that no session was created.
  */
-function emptied({ sessionEpoch }: FetchRequest, response: Writable<FetchResponse>): Writable<FetchResponse> {
+function emptyThrottledResponse(
+  { sessionEpoch }: FetchRequest,
+  response: Writable<FetchResponse>,
+): Writable<FetchResponse> {
   const isIncremental = sessionEpoch > 0;
   return { errorCode: ErrorCode.NONE, sessionId: isIncremental ? (response.sessionId ?? 0) : 0, responses: [] };
 }

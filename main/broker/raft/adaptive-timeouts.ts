@@ -25,14 +25,14 @@ const syncMsMax = 4000;
  * A busy machine handles messages late. A timeout must allow for this many such delays: one on the leader, one on the
  * follower and one as a margin.
  */
-const waitsPerLimit = 3;
+const delaysPerTimeout = 3;
 /**
  * How long a scheduling delay (a message or timer that was handled late) affects the timeouts. The timeouts are based
  * on the third-longest delay in this period. The two longest are ignored, so that a pause in a debugger does not extend
  * the timeouts.
  */
 const waitsRememberedMs = 30_000;
-const waitsThatCount = 3;
+const significantDelayRank = 3;
 /** The maximum number of scheduling delays that are remembered. The longest ones are kept. */
 const waitsKept = 32;
 /** Scheduling delays shorter than this are normal on any machine and are ignored. */
@@ -83,7 +83,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   #adapt(configuredMs: number, syncs: number, quietMs: number): number {
-    const waitsMs = this.#waitMs === 0 ? 0 : quietMs + this.#waitMs * waitsPerLimit;
+    const waitsMs = this.#waitMs === 0 ? 0 : quietMs + this.#waitMs * delaysPerTimeout;
     return Math.ceil(Math.max(configuredMs, this.#syncMs * syncs, waitsMs));
   }
 
@@ -107,7 +107,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     else if (this.#waits.length === 0) return null;
     this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - waitsRememberedMs);
     this.#waits = this.#waits.sort((a, b) => b.ms - a.ms).slice(0, waitsKept);
-    this.#waitMs = this.#waits[waitsThatCount - 1]?.ms ?? 0;
+    this.#waitMs = this.#waits[significantDelayRank - 1]?.ms ?? 0;
     return this.#changeToReport();
   }
 

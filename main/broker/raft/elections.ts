@@ -61,7 +61,7 @@ export class ElectionHandler {
     const { lastEpoch, endOffset } = this.#core.log;
     const isLogUpToDate =
       request.lastEpoch > lastEpoch || (request.lastEpoch === lastEpoch && request.lastOffset >= endOffset);
-    const refusal = this.#core.role.refusal(request, isLogUpToDate) ?? this.#otherDiskRefusal(request);
+    const refusal = this.#core.role.refusal(request, isLogUpToDate) ?? this.#directoryMismatchRefusal(request);
     if (refusal === null && !request.preVote) this.#noteVote(request);
     this.#replyVote(token, request, 'NONE', refusal);
   }
@@ -70,7 +70,7 @@ export class ElectionHandler {
    * Rejects a candidate if this node has already voted for the same node id with a different directory id. A different
    * directory id means a different replica, so granting the request would be a second vote in this epoch.
    */
-  #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
+  #directoryMismatchRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
     if (preVote || role.votedFor !== candidate || candidateDirectory === null || votedDirectory === null) return null;
     return candidateDirectory === votedDirectory

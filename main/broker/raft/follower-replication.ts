@@ -41,7 +41,7 @@ export class FollowerReplication {
     if (response.divergingEpoch !== null)
       return this.#truncateTo(computeTruncationOffset(this.#core.log, response.divergingEpoch));
     if (response.snapshotId !== null) {
-      this.#requireCommitted(response.snapshotId.offset);
+      this.#assertKeepsCommitted(response.snapshotId.offset);
       role.fetchingSnapshot = { id: response.snapshotId, position: 0 };
       return;
     }
@@ -57,7 +57,7 @@ export class FollowerReplication {
    * committed records, for example after losing its disk. This node then stops, which preserves its own copy of those
    * records.
    */
-  #requireCommitted(endOffset: number): void {
+  #assertKeepsCommitted(endOffset: number): void {
     const { highWatermark } = this.#core;
     assert(
       endOffset >= (highWatermark ?? 0),
@@ -66,7 +66,7 @@ export class FollowerReplication {
   }
 
   #truncateTo(endOffset: number): void {
-    this.#requireCommitted(endOffset);
+    this.#assertKeepsCommitted(endOffset);
     if (endOffset >= this.#core.log.endOffset) {
       // There is nothing to truncate, so the same fetch would get the same response. Back off before retrying.
       if (this.#core.role.leader !== null) {

@@ -29,11 +29,11 @@ export function validateKraftUpgrade(
         'because the new version is a downgrade',
     );
   }
-  const { reportedVoters: toldVoters } = role;
-  const isSupported = toldVoters.voters.every(
+  const { reportedVoters: updatedVoters } = role;
+  const isSupported = updatedVoters.voters.every(
     ({ kraftVersions }) => kraftVersions !== undefined && kraftVersions.min <= version && kraftVersions.max >= version,
   );
-  if (isSupported) return { kind: 'upgrade', voters: toldVoters };
+  if (isSupported) return { kind: 'upgrade', voters: updatedVoters };
   return refused(
     `Invalid upgrade of kraft.version to KRAFT_VERSION_${version} because not all of the voters support it`,
   );

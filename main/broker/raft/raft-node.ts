@@ -115,7 +115,7 @@ export class RaftNode<R> {
     };
     this.#snapshotPolicy = new SnapshotPolicy(config, clock.wallMs());
     this.#listeners = new RaftListenerDispatcher(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
-    this.requests = new RaftRequestHandlers(this.#wire, this.#requestsHost());
+    this.requests = new RaftRequestHandlers(this.#wire, this.#requestDependencies());
     clock.soon(() => this.#handleInput({ type: 'tick' }));
   }
 
@@ -525,7 +525,7 @@ export class RaftNode<R> {
       .catch(this.#ignoreAfterFailure);
   }
 
-  #requestsHost(): RaftRequestDependencies {
+  #requestDependencies(): RaftRequestDependencies {
     return {
       quorum: this.#quorum,
       log: this.#log,

@@ -28,7 +28,7 @@ export class RaftResponseValidator {
   /** Returns true if the response must be ignored. */
   has(from: number, response: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
     if (response.epoch >= raftEpochLimit) return true;
-    const claim = this.#otherLeader(from, response.epoch, response.leader) ?? this.#misplacedRecords(response);
+    const claim = this.#findLeaderConflict(from, response.epoch, response.leader) ?? this.#findFetchProblem(response);
     if (claim === null) {
       this.#claims.delete(from);
       return false;
@@ -43,7 +43,7 @@ export class RaftResponseValidator {
    * An epoch has at most one leader. Returns a description of the conflict if the response names a different leader for
    * the current epoch, and null otherwise.
    */
-  #otherLeader(from: number, epoch: number, leader: number | null): string | null {
+  #findLeaderConflict(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
@@ -62,7 +62,7 @@ export class RaftResponseValidator {
    * Checks a fetch response for two problems: it would discard committed records, or its records do not start at the
    * local log end offset. Returns a description of the problem, or null if there is none.
    */
-  #misplacedRecords(response: QuorumResponse): string | null {
+  #findFetchProblem(response: QuorumResponse): string | null {
     if (response.api !== 'fetch' || response.epoch !== this.#core.epoch) return null;
     const { highWatermark, log } = this.#core;
     const { divergingEpoch, snapshotId } = response;

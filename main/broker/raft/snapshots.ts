@@ -31,7 +31,7 @@ const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
  */
 const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
 
-export function snapshotFileName(id: OffsetAndEpoch): string {
+export function snapshotBaseName(id: OffsetAndEpoch): string {
   return `${String(id.offset).padStart(20, '0')}-${String(id.epoch).padStart(10, '0')}`;
 }
 
@@ -130,7 +130,7 @@ export class SnapshotStore {
     const file = this.#disk.open(this.#partPath(id), 'create');
     try {
       if (position === 0) file.truncate(0);
-      assert(file.size() === position, `snapshot ${snapshotFileName(id)} is ${file.size()} bytes, not ${position}`);
+      assert(file.size() === position, `snapshot ${snapshotBaseName(id)} is ${file.size()} bytes, not ${position}`);
       file.write(chunk, position);
     } finally {
       file.close();
@@ -198,11 +198,11 @@ export class SnapshotStore {
   }
 
   #path(id: OffsetAndEpoch): string {
-    return `${this.#directory}/${snapshotFileName(id)}${suffix}`;
+    return `${this.#directory}/${snapshotBaseName(id)}${suffix}`;
   }
 
   #partPath(id: OffsetAndEpoch): string {
-    return `${this.#directory}/${snapshotFileName(id)}${partSuffix}`;
+    return `${this.#directory}/${snapshotBaseName(id)}${partSuffix}`;
   }
 }
 
@@ -233,9 +233,9 @@ function validateSnapshot(bytes: Buffer, path: string): void {
   try {
     for (const batch of iterateBatches(bytes)) {
       batch.ensureValid();
-      if (isFirst && !holds(batch, ControlRecordType.SNAPSHOT_HEADER)) throw new Error('it has no header');
+      if (isFirst && !hasControlRecord(batch, ControlRecordType.SNAPSHOT_HEADER)) throw new Error('it has no header');
       isFirst = false;
-      if (holds(batch, ControlRecordType.SNAPSHOT_FOOTER)) footerEnd = batch.endPosition;
+      if (hasControlRecord(batch, ControlRecordType.SNAPSHOT_FOOTER)) footerEnd = batch.endPosition;
     }
     if (footerEnd === 0) throw new Error(`it ends at byte ${bytes.length} without a footer`);
     if (footerEnd !== bytes.length) throw new Error(`it has data after the footer, which ends at byte ${footerEnd}`);
@@ -245,7 +245,7 @@ function validateSnapshot(bytes: Buffer, path: string): void {
   }
 }
 
-function holds(batch: RecordBatch, type: ControlRecordType): boolean {
+function hasControlRecord(batch: RecordBatch, type: ControlRecordType): boolean {
   if (!batch.isControl) return false;
   for (const { key } of readBatchRecords(batch)) if (readControlRecordType(key) === type) return true;
   return false;

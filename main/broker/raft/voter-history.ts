@@ -98,6 +98,6 @@ function before<T>(entries: readonly Entry<T>[], endOffset: number): readonly En
 }
 
 function from<T>(entries: readonly Entry<T>[], startOffset: number): readonly Entry<T>[] {
-  const holds = entries.findLastIndex(({ offset }) => offset < startOffset);
-  return holds <= 0 ? entries : entries.slice(holds);
+  const effectiveIndex = entries.findLastIndex(({ offset }) => offset < startOffset);
+  return effectiveIndex <= 0 ? entries : entries.slice(effectiveIndex);
 }

@@ -384,7 +384,7 @@ export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse
     epoch: currentLeader.leaderEpoch,
     leader: leaderIdOrNull(currentLeader.leaderId),
     highWatermark,
-    records: wholeBatches(partition.records),
+    records: parseCompleteBatches(partition.records),
     divergingEpoch: divergingEpoch.epoch < 0 ? null : { offset: divergingEpoch.endOffset, epoch: divergingEpoch.epoch },
     snapshotId: snapshotId.epoch < 0 ? null : { offset: snapshotId.endOffset, epoch: snapshotId.epoch },
   };
@@ -394,7 +394,7 @@ export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse
  * Validates the fetched batches and drops a trailing partial batch. Throws RecordsError on malformed bytes or a
  * checksum mismatch.
  */
-function wholeBatches(bytes: Buffer | null): QuorumFetchResponse['records'] {
+function parseCompleteBatches(bytes: Buffer | null): QuorumFetchResponse['records'] {
   if (bytes === null || bytes.length === 0) return null;
   let end = 0;
   let baseOffset = 0;

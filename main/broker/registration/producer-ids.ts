@@ -16,7 +16,7 @@ export class ProducerIdAllocator {
   readonly #brokerEpoch: () => number | null;
   readonly #timeoutMs: number;
   #block: Block = { next: 0, end: 0, size: 0 };
-  #following: Block | null = null;
+  #nextBlock: Block | null = null;
   #allocation: Promise<void> | null = null;
 
   constructor(
@@ -33,19 +33,19 @@ export class ProducerIdAllocator {
 
   /** Resolves to a unique producer id, or to null if no block could be allocated in time. */
   async next(): Promise<number | null> {
-    if (!this.#hasOne()) await this.#allocate();
+    if (!this.#hasAvailableId()) await this.#allocate();
     // There may still be no id, because the allocation failed or because other waiting callers used up the new block.
-    if (!this.#hasOne()) return null;
+    if (!this.#hasAvailableId()) return null;
     const id = this.#block.next++;
     const left = this.#block.end - this.#block.next;
-    if (this.#following === null && left < this.#block.size * prefetchShare) void this.#allocate();
+    if (this.#nextBlock === null && left < this.#block.size * prefetchShare) void this.#allocate();
     return id;
   }
 
-  #hasOne(): boolean {
-    if (this.#block.next >= this.#block.end && this.#following !== null) {
-      this.#block = this.#following;
-      this.#following = null;
+  #hasAvailableId(): boolean {
+    if (this.#block.next >= this.#block.end && this.#nextBlock !== null) {
+      this.#block = this.#nextBlock;
+      this.#nextBlock = null;
     }
     return this.#block.next < this.#block.end;
   }
@@ -66,6 +66,6 @@ export class ProducerIdAllocator {
       .catch(() => null);
     if (response === null || response.errorCode !== ErrorCode.NONE) return;
     const { producerIdStart, producerIdLen } = response;
-    this.#following = { next: producerIdStart, end: producerIdStart + producerIdLen, size: producerIdLen };
+    this.#nextBlock = { next: producerIdStart, end: producerIdStart + producerIdLen, size: producerIdLen };
   }
 }

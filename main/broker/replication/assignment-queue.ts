@@ -84,20 +84,20 @@ export class ReplicaAssignmentQueue {
     this.#isDraining = true;
     const { clock } = this.#options;
     clock.soon(() => {
-      const rest = runInTimeSlices(clock, this.#parts(), changesPerIteration / changesPerChunk);
+      const rest = runInTimeSlices(clock, this.#chunks(), changesPerIteration / changesPerChunk);
       if (rest === undefined) this.#settle();
       else void rest.then(() => this.#settle());
     });
   }
 
-  *#parts(): Generator {
-    while (!this.isDone) yield this.#applyPart();
+  *#chunks(): Generator {
+    while (!this.isDone) yield this.#applyChunk();
   }
 
   /**
    * Applies one chunk. Removals come first, because a new topic may reuse the name and directories of a deleted one.
    */
-  #applyPart(): void {
+  #applyChunk(): void {
     const removed = takeFrom(this.#removed, changesPerChunk);
     const changed = takeFrom(this.#changed, changesPerChunk - removed.length);
     this.#options.apply({ removed, changed }, !this.isDone);

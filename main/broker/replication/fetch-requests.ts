@@ -20,7 +20,7 @@ import {
   initialSessionEpoch,
   nextSessionEpoch,
   noSessionId,
-  type FetchEntry,
+  type FetchSessionEntry,
   type FetchSessionWaiter,
 } from './fetch-session.ts';
 import {
@@ -43,7 +43,7 @@ export type PartitionLookup = (topicId: TopicId, topic: string, index: number) =
 
 type Mode = 'sessionless' | 'full' | 'incremental';
 
-type Row = { readonly entry: FetchEntry; readonly fetched: FetchedPartition };
+type Row = { readonly entry: FetchSessionEntry; readonly fetched: FetchedPartition };
 
 type FetchRead = { readonly rows: Row[]; readonly bytes: number; readonly isUrgent: boolean };
 
@@ -124,7 +124,7 @@ export class FetchRequestHandler {
    * Returns the partitions of a fetch session. Returns null if the session does not exist or `epoch` is not its next
    * epoch.
    */
-  sessionEntries(sessionId: number, epoch: number): FetchEntry[] | null {
+  sessionEntries(sessionId: number, epoch: number): FetchSessionEntry[] | null {
     const session = this.sessions.get(sessionId);
     return session?.epoch === epoch ? [...session.entries()] : null;
   }
@@ -221,7 +221,7 @@ export class FetchRequestHandler {
     const rows: Row[] = [];
     let bytes = 0;
     let isUrgent = false;
-    const isWhole = mode !== 'incremental';
+    const isFullFetch = mode !== 'incremental';
     // Get the response size limit again for every read. It depends on the broker's other responses, so it may have
     // dropped while this fetch was parked.
     const bytesMax = Math.min(fetch.maxBytes, this.responseBytesMax());
@@ -230,14 +230,14 @@ export class FetchRequestHandler {
     let entry = session.readyHead;
     while (entry !== null) {
       const remaining = Math.max(0, bytesMax - bytes);
-      const following: FetchEntry | null = entry.nextReady;
+      const following: FetchSessionEntry | null = entry.nextReady;
       // Stop an incremental fetch once the response size limit is reached. The unread partitions stay at the front of
       // the ready queue for the next fetch.
-      if (!isWhole && remaining === 0 && bytes > 0) break;
+      if (!isFullFetch && remaining === 0 && bytes > 0) break;
       const fetched = this.readEntry(entry, fetch, remaining, bytes === 0, isFirstRead, nowMs);
       bytes += fetched.sizeBytes;
       if (requiresImmediateResponse(fetched)) isUrgent = true;
-      if (isWhole || mustInclude(entry, fetched)) rows.push({ entry, fetched });
+      if (isFullFetch || mustInclude(entry, fetched)) rows.push({ entry, fetched });
       else if (!hasUnsent(entry, fetch)) session.unmarkReady(entry);
       entry = following;
     }
@@ -245,14 +245,14 @@ export class FetchRequestHandler {
   }
 
   private readEntry(
-    entry: FetchEntry,
+    entry: FetchSessionEntry,
     fetch: FetchParameters,
     bytesMax: number,
     mustReturnBatch: boolean,
     isFirstRead: boolean,
     nowMs: number,
   ): FetchedPartition {
-    if (isRefused(entry, fetch)) return unreadFetch(entry.index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    if (isRefused(entry, fetch)) return unavailablePartitionFetch(entry.index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     let partition = entry.partition;
     if (partition === null || partition.isClosed) {
       const found = this.lookup(entry.topicId, entry.topic, entry.index);
@@ -261,7 +261,7 @@ export class FetchRequestHandler {
         const isNameless = fetch.version >= 13 && entry.topicId === zeroTopicId;
         const isUnknown = found === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || found === ErrorCode.UNKNOWN_TOPIC_ID;
         if (!isUnknown) return failedPartitionFetch(entry.index, found);
-        return unreadFetch(entry.index, isNameless ? ErrorCode.UNKNOWN_TOPIC_ID : found);
+        return unavailablePartitionFetch(entry.index, isNameless ? ErrorCode.UNKNOWN_TOPIC_ID : found);
       }
       entry.bind(found);
       partition = found;
@@ -292,7 +292,7 @@ export class FetchRequestHandler {
     }
   }
 
-  private isThrottled({ topic, topicId, index, partition }: FetchEntry, replicaId: number): boolean {
+  private isThrottled({ topic, topicId, index, partition }: FetchSessionEntry, replicaId: number): boolean {
     if (this.throttle === null || replicaId < 0) return false;
     const name = topicId === zeroTopicId ? topic : (partition?.topic ?? topic);
     return this.throttle.isThrottled(name, index, replicaId);
@@ -326,8 +326,8 @@ export class FetchRequestHandler {
     for (const { entry, fetched } of reading.rows) {
       // The fetcher ignores the watermarks in a response with an error or a diverging epoch. Treat them as unsent in
       // that case, so that the next response includes the partition again.
-      const isTaken = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
-      entry.sentHighWatermark = isTaken ? fetched.highWatermark : -1;
+      const areWatermarksUsed = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
+      entry.sentHighWatermark = areWatermarksUsed ? fetched.highWatermark : -1;
       entry.sentLogStartOffset = fetched.logStartOffset;
       if (fetched.sizeBytes > 0 || isFailed(fetched) || requiresImmediateResponse(fetched)) session.requeue(entry);
       else if (!hasUnsent(entry, fetch)) session.unmarkReady(entry);
@@ -406,7 +406,7 @@ class FetchWait implements FetchSessionWaiter {
   readonly mode: Mode;
   readonly fetch: FetchParameters;
   readonly resolve: (response: Writable<FetchResponse>) => void;
-  readonly changed = new Set<FetchEntry>();
+  readonly changed = new Set<FetchSessionEntry>();
   deadline: Deadline | null = null;
   expiresMs = 0;
   bytes = 0;
@@ -431,7 +431,7 @@ class FetchWait implements FetchSessionWaiter {
     this.woken = woken;
   }
 
-  entryChanged(entry: FetchEntry, change: PartitionChangeKind): void {
+  entryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void {
     if (change === 'watermark') {
       if (this.fetch.isFollower && !this.isWaitShortened) this.shortenWait();
       return;
@@ -444,7 +444,7 @@ class FetchWait implements FetchSessionWaiter {
   }
 }
 
-function isRefused({ topicId, topic }: FetchEntry, { refuses }: FetchParameters): boolean {
+function isRefused({ topicId, topic }: FetchSessionEntry, { refuses }: FetchParameters): boolean {
   return refuses !== null && refuses(topicId, topic);
 }
 
@@ -466,7 +466,7 @@ function isFailed({ errorCode }: FetchedPartition): boolean {
  * Builds the response entry for an unknown or unauthorized partition. As in Kafka, its list of aborted transactions is
  * empty instead of null.
  */
-function unreadFetch(index: number, errorCode: number): FetchedPartition {
+function unavailablePartitionFetch(index: number, errorCode: number): FetchedPartition {
   return { ...failedPartitionFetch(index, errorCode), abortedTransactions: [] };
 }
 
@@ -479,7 +479,7 @@ function requiresImmediateResponse(fetched: FetchedPartition): boolean {
  * Whether the partition has readable records at the fetch offset. Such a partition must stay queued for the session's
  * next fetch, because only new records would queue it again.
  */
-function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameters): boolean {
+function hasUnsent({ partition, fetchOffset }: FetchSessionEntry, fetch: FetchParameters): boolean {
   return partition !== null && !partition.isClosed && fetchOffset < readableEndOffset(partition, fetch.limit);
 }
 
@@ -487,7 +487,7 @@ function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameter
  * Whether an incremental response must include the partition. It must if there are records, changed watermarks, an
  * error, a diverging epoch or a preferred read replica.
  */
-function mustInclude(entry: FetchEntry, fetched: FetchedPartition): boolean {
+function mustInclude(entry: FetchSessionEntry, fetched: FetchedPartition): boolean {
   return (
     fetched.sizeBytes > 0 ||
     fetched.highWatermark !== entry.sentHighWatermark ||

@@ -6,7 +6,7 @@
 // unsent data. Otherwise the fetcher would not receive that data until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
-import { markPollEvaluated, type FollowerLastFetchTime } from './in-sync-replicas.ts';
+import { markFetchCheckedForIsr, type FollowerLastFetchTime } from './in-sync-replicas.ts';
 import type { Partition, PartitionChangeKind, PartitionWatcher } from './partition.ts';
 
 /** The session id of a fetch without a session. */
@@ -34,10 +34,10 @@ export type FetchPosition = {
 };
 
 /** A fetch parked on a session. It is notified when one of the session's partitions changes. */
-export type FetchSessionWaiter = { entryChanged(entry: FetchEntry, change: PartitionChangeKind): void };
+export type FetchSessionWaiter = { entryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void };
 
 /** The state of one partition in a fetch session. */
-export class FetchEntry implements PartitionWatcher {
+export class FetchSessionEntry implements PartitionWatcher {
   readonly session: FetchSession;
   readonly topicId: TopicId;
   /** The topic name, or an empty string if the fetcher uses topic ids. */
@@ -56,8 +56,8 @@ export class FetchEntry implements PartitionWatcher {
   waitingBytes = 0;
   isReady = false;
   isWatching = false;
-  nextReady: FetchEntry | null = null;
-  previousReady: FetchEntry | null = null;
+  nextReady: FetchSessionEntry | null = null;
+  previousReady: FetchSessionEntry | null = null;
 
   constructor(session: FetchSession, topicId: TopicId, topic: string, index: number) {
     this.session = session;
@@ -117,10 +117,10 @@ export class FetchSession {
   readonly contact: FollowerLastFetchTime;
   readonly replicaId: number;
   wait: FetchSessionWaiter | null = null;
-  private readonly topics = new Map<string, Map<number, FetchEntry>>();
+  private readonly topics = new Map<string, Map<number, FetchSessionEntry>>();
   private count = 0;
-  private firstReady: FetchEntry | null = null;
-  private lastReady: FetchEntry | null = null;
+  private firstReady: FetchSessionEntry | null = null;
+  private lastReady: FetchSessionEntry | null = null;
 
   constructor(replicaId: number, usesTopicIds: boolean, nowMs: number) {
     this.replicaId = replicaId;
@@ -135,23 +135,23 @@ export class FetchSession {
     return this.count;
   }
 
-  get readyHead(): FetchEntry | null {
+  get readyHead(): FetchSessionEntry | null {
     return this.firstReady;
   }
 
-  *entries(): Generator<FetchEntry> {
+  *entries(): Generator<FetchSessionEntry> {
     for (const partitions of this.topics.values()) yield* partitions.values();
   }
 
   /**
    * Returns the partition's entry, creating it if needed. `key` is the topic id or name, whichever the fetcher uses.
    */
-  entry(key: string, topicId: TopicId, topic: string, index: number): FetchEntry {
+  entry(key: string, topicId: TopicId, topic: string, index: number): FetchSessionEntry {
     let partitions = this.topics.get(key);
     if (partitions === undefined) this.topics.set(key, (partitions = new Map()));
     let entry = partitions.get(index);
     if (entry === undefined) {
-      entry = new FetchEntry(this, topicId, topic, index);
+      entry = new FetchSessionEntry(this, topicId, topic, index);
       partitions.set(index, entry);
       this.count++;
     }
@@ -178,7 +178,7 @@ export class FetchSession {
     for (const entry of this.entries()) this.leave(entry);
   }
 
-  markReady(entry: FetchEntry): void {
+  markReady(entry: FetchSessionEntry): void {
     if (entry.isReady) return;
     entry.isReady = true;
     entry.previousReady = this.lastReady;
@@ -188,7 +188,7 @@ export class FetchSession {
     this.lastReady = entry;
   }
 
-  unmarkReady(entry: FetchEntry): void {
+  unmarkReady(entry: FetchSessionEntry): void {
     if (!entry.isReady) return;
     entry.isReady = false;
     if (entry.previousReady === null) this.firstReady = entry.nextReady;
@@ -200,18 +200,18 @@ export class FetchSession {
   }
 
   /** Moves the entry to the back of the ready queue, so that partitions rotate when a response cannot fit them all. */
-  requeue(entry: FetchEntry): void {
+  requeue(entry: FetchSessionEntry): void {
     this.unmarkReady(entry);
     this.markReady(entry);
   }
 
-  private leave(entry: FetchEntry): void {
+  private leave(entry: FetchSessionEntry): void {
     entry.unwatch();
     // Stop counting this session's fetches as the follower's progress on the removed partition. Its last fetch must not
     // add it to the ISR either, because the replica may have gone offline since.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };
-    markPollEvaluated(progress);
+    markFetchCheckedForIsr(progress);
   }
 }

@@ -5,7 +5,7 @@ import type { LogConfig } from '../log/log-config.ts';
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { replicaDirectoryId, directoryUnassigned } from '../metadata/topics-image.ts';
-import type { LocalPartition, LocalReplicaChanges } from '../metadata/topics-delta.ts';
+import type { LocalPartitionChange, LocalReplicaChanges } from '../metadata/topics-delta.ts';
 import type { AssignmentChanges, BrokerEndpoint, ClusterMetadata, PartitionAssignment } from './contract.ts';
 
 export class ImageBackedClusterMetadata implements ClusterMetadata {
@@ -70,7 +70,7 @@ export function toAssignmentChanges(changes: LocalReplicaChanges, nodeId: Broker
   };
 }
 
-function toAssignment(local: LocalPartition, nodeId: BrokerId): PartitionAssignment {
+function toAssignment(local: LocalPartitionChange, nodeId: BrokerId): PartitionAssignment {
   const { topic, topicId, partition, registration } = local;
   return {
     topic,

@@ -118,12 +118,12 @@ export function isCaughtUp(
  * Whether the follower has sent a fetch within `pollAgeMaxMs` that could still add it to the ISR. Each fetch is checked
  * for that only once.
  */
-export function hasUnevaluatedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
+export function hasFetchPendingIsrCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.evaluatedPollMs && nowMs - polledMs <= pollAgeMaxMs;
 }
 
-export function markPollEvaluated(follower: FollowerProgress): void {
+export function markFetchCheckedForIsr(follower: FollowerProgress): void {
   follower.evaluatedPollMs = follower.contact?.lastFetchMs ?? follower.evaluatedPollMs;
 }
 
@@ -131,8 +131,8 @@ export function markPollEvaluated(follower: FollowerProgress): void {
  * Prevents the fetches that ISR members have sent so far from causing an ISR expansion. A member that is removed later
  * must send a new fetch to rejoin.
  */
-export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: IsrState): void {
-  for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
+export function markIsrMemberFetchesChecked(followers: readonly FollowerProgress[], state: IsrState): void {
+  for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markFetchCheckedForIsr(follower);
 }
 
 /** An ISR change that the controller has not yet accepted. */

@@ -10,7 +10,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
 import type { ReadLimit } from '../log/log-types.ts';
 import type { ClusterMetadata } from './contract.ts';
-import type { FetchEntry } from './fetch-session.ts';
+import type { FetchSessionEntry } from './fetch-session.ts';
 import type { LeaderRole, Partition } from './partition.ts';
 
 /** The request-level parameters of a Fetch. */
@@ -76,7 +76,7 @@ export function failedPartitionFetch(partitionIndex: number, errorCode: number):
  * read updates a follower's progress, because a later read does not show that the follower is still alive.
  */
 export function fetchPartition(
-  entry: FetchEntry,
+  entry: FetchSessionEntry,
   partition: Partition,
   fetch: FetchParameters,
   bytesMax: number,
@@ -117,7 +117,7 @@ export function fetchPartition(
 }
 
 function readRecords(
-  entry: FetchEntry,
+  entry: FetchSessionEntry,
   partition: Partition,
   fetch: FetchParameters,
   bytesMax: number,
@@ -165,7 +165,7 @@ export function readableEndOffset({ log }: Partition, limit: ReadLimit): number 
 }
 
 function recordFollowerProgress(
-  entry: FetchEntry,
+  entry: FetchSessionEntry,
   partition: Partition,
   role: LeaderRole,
   fetch: FetchParameters,

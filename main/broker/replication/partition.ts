@@ -35,7 +35,7 @@ import {
 import { nextHighWatermark } from './high-watermark.ts';
 import {
   proposeIsrExpansion,
-  hasUnevaluatedPoll,
+  hasFetchPendingIsrCheck,
   isIsrChangePending,
   matchesIsrProposal,
   maximalIsr,
@@ -43,8 +43,8 @@ import {
   updateFollowerProgress,
   resetForNewLeader,
   markCaughtUpIfIdle,
-  markMemberPollsEvaluated,
-  markPollEvaluated,
+  markIsrMemberFetchesChecked,
+  markFetchCheckedForIsr,
   proposeIsrShrink,
   newFollowerProgress,
   type FollowerLastFetchTime,
@@ -166,7 +166,7 @@ export class Partition {
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
-    if (before.kind === 'leader') markMemberPollsEvaluated(known, before.inSync);
+    if (before.kind === 'leader') markIsrMemberFetchesChecked(known, before.inSync);
     const followers = assignment.replicas
       .filter((id) => id !== nodeId)
       .map((id) => known.find((follower) => follower.brokerId === id) ?? newFollowerProgress(id));
@@ -356,11 +356,11 @@ export class Partition {
     const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.context.config;
     const pollAgeMaxMs = Math.min(lagMaxMs, 2 * replicaFetchWaitMaxMs);
     if (!isIsrChangePending(role.inSync)) {
-      markMemberPollsEvaluated(role.followers, role.inSync);
+      markIsrMemberFetchesChecked(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
       if (lagging.length > 0) this.propose(role, proposeIsrShrink(role.inSync, lagging));
       for (const follower of role.followers) {
-        if (hasUnevaluatedPoll(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
+        if (hasFetchPendingIsrCheck(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
     }
     let againMs = isIsrChangePending(role.inSync) ? lagMaxMs / 2 : Infinity;
@@ -396,7 +396,7 @@ export class Partition {
       return true;
     }
     this.countAccepted(item.proposal);
-    markMemberPollsEvaluated(role.followers, role.inSync);
+    markIsrMemberFetchesChecked(role.followers, role.inSync);
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
     this.context.changed.add(this);
@@ -452,7 +452,7 @@ export class Partition {
     // If the follower is not eligible yet, for example because it is fenced, do not mark its last fetch as checked.
     // That fetch can then still add it to the ISR once it becomes eligible.
     if (!this.isEligible(follower)) return;
-    markPollEvaluated(follower);
+    markFetchCheckedForIsr(follower);
     const hasCaughtUp =
       follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
     if (hasCaughtUp) this.propose(role, proposeIsrExpansion(role.inSync, follower.brokerId));

@@ -28,7 +28,7 @@ import { computeFollowerTruncationOffset } from './truncation.ts';
 
 type FetchedRow = FetchResponse['responses'][number]['partitions'][number];
 
-type Followed = {
+type FollowedPartition = {
   readonly partition: Partition;
   state: 'ready' | 'delayed' | 'searching' | 'syncing' | 'fenced';
   /** True if the leader's fetch session includes this partition. */
@@ -81,12 +81,12 @@ export type ReplicaFetcherOptions = {
 
 export class ReplicaFetcher {
   private readonly options: ReplicaFetcherOptions;
-  private readonly followed = new Map<TopicId, Map<number, Followed>>();
+  private readonly followed = new Map<TopicId, Map<number, FollowedPartition>>();
   /**
    * The partitions that the next incremental Fetch must list, because they are new to the session or their offsets
    * changed.
    */
-  private readonly changed = new Set<Followed>();
+  private readonly changed = new Set<FollowedPartition>();
   /**
    * The partitions to remove from the leader's fetch session, as partition indexes by topic id. Partition objects are
    * unsuitable as keys, because a replica may be recreated between two requests.
@@ -118,7 +118,7 @@ export class ReplicaFetcher {
     // its high watermark.
     if (log.latestEpoch === null && log.logEndOffset > log.highWatermark) partition.truncateTo(log.highWatermark);
     this.removeEntry(partition);
-    const entry: Followed = {
+    const entry: FollowedPartition = {
       partition,
       state: 'ready',
       isInSession: false,
@@ -172,7 +172,7 @@ export class ReplicaFetcher {
     if (partitions.size === 0) this.followed.delete(partition.topicId);
   }
 
-  private leaveReady(entry: Followed, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
+  private leaveReady(entry: FollowedPartition, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
     if (entry.state === 'ready') this.readyCount--;
     entry.state = state;
     if (entry.delay !== null) this.options.deadlines.cancel(entry.delay);
@@ -182,13 +182,13 @@ export class ReplicaFetcher {
     entry.isInSession = false;
   }
 
-  private enterReady(entry: Followed): void {
+  private enterReady(entry: FollowedPartition): void {
     if (entry.state !== 'ready') this.readyCount++;
     entry.state = 'ready';
     this.changed.add(entry);
   }
 
-  private delayEntry(entry: Followed): void {
+  private delayEntry(entry: FollowedPartition): void {
     this.leaveReady(entry, 'delayed');
     const { clock, config, deadlines } = this.options;
     const backoffMs = Math.min(firstBackoffMs * 2 ** entry.failureCount, config.replicaFetchBackoffMs);
@@ -369,7 +369,7 @@ export class ReplicaFetcher {
     }
   }
 
-  private applyPartition(sent: SentRequest, entry: Followed, row: FetchedRow): void {
+  private applyPartition(sent: SentRequest, entry: FollowedPartition, row: FetchedRow): void {
     const { partition } = entry;
     // Ignore a stale response. It is stale if the partition is no longer `ready`, was listed in a later request, or has
     // a new leader epoch.
@@ -404,7 +404,7 @@ export class ReplicaFetcher {
     }
   }
 
-  private append(entry: Followed, row: FetchedRow): void {
+  private append(entry: FollowedPartition, row: FetchedRow): void {
     const { partition } = entry;
     const { log } = partition;
     // The response is for an older fetch offset. Discard it and send the current offset with the next request.
@@ -421,7 +421,7 @@ export class ReplicaFetcher {
   }
 
   /** Charges the bytes to the follower quota, and pauses a throttled replica while the quota is exceeded. */
-  private throttleEntry(entry: Followed, bytes: number): void {
+  private throttleEntry(entry: FollowedPartition, bytes: number): void {
     const { throttle, nodeId, deadlines, clock } = this.options;
     const { topic, partition } = entry.partition;
     if (throttle?.isThrottled(topic, partition, nodeId) !== true) return;
@@ -440,7 +440,7 @@ export class ReplicaFetcher {
    * Truncates the log where it diverges from the leader's. If that changes nothing, backs off, because the same fetch
    * would get the same response.
    */
-  private truncate(entry: Followed, row: FetchedRow): void {
+  private truncate(entry: FollowedPartition, row: FetchedRow): void {
     const { partition } = entry;
     const { log } = partition;
     const endBefore = log.logEndOffset;
@@ -455,7 +455,7 @@ export class ReplicaFetcher {
    * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would perform a blocking sync
    * and stall the whole broker.
    */
-  private async syncTruncation(entry: Followed): Promise<void> {
+  private async syncTruncation(entry: FollowedPartition): Promise<void> {
     this.leaveReady(entry, 'syncing');
     const { partition } = entry;
     const isCurrent = (): boolean => !this.isClosed && entry.state === 'syncing' && !partition.isClosed;
@@ -476,7 +476,7 @@ export class ReplicaFetcher {
    * to the leader's log end offset. If the leader's log starts after the local log ends (because of retention),
    * restarts the local log at the leader's log start offset.
    */
-  private async searchOffset(entry: Followed): Promise<void> {
+  private async searchOffset(entry: FollowedPartition): Promise<void> {
     this.leaveReady(entry, 'searching');
     const { partition } = entry;
     const epoch = partition.leaderEpoch;

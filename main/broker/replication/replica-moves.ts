@@ -22,7 +22,7 @@ export type DirectoryAssignmentReporter = {
 };
 
 /** The maximum bytes copied per event-loop iteration. Copying this much takes about 2 ms. */
-const pieceBytesMax = 1024 * 1024;
+const chunkBytesMax = 1024 * 1024;
 
 type Move = {
   readonly partition: Partition;
@@ -135,7 +135,7 @@ export class LogDirectoryMover {
 
   #copy(future: PartitionLog, log: PartitionLog): void {
     if (future.logEndOffset < log.logEndOffset) {
-      const { records } = log.read(future.logEndOffset, pieceBytesMax, 'log-end', true);
+      const { records } = log.read(future.logEndOffset, chunkBytesMax, 'log-end', true);
       for (const each of records) {
         future.appendAsFollower(each);
         this.#options.throttle?.record(each.length);

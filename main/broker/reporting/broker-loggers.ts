@@ -39,14 +39,14 @@ export class BrokerLoggers extends LoggerRegistry {
 
   /** Writes a journal event to its component's logger at DEBUG. */
   note(entry: JournalEntry): void {
-    const logger = this.of(partOf(entry.kind));
+    const logger = this.of(componentOf(entry.kind));
     if (!logger.isOn('DEBUG')) return;
     const { kind, ...facts } = entry;
     logger.log('DEBUG', `${kind} ${JSON.stringify(facts)}`);
   }
 }
 
-function partOf(kind: JournalEntry['kind']): keyof typeof loggerNames {
+function componentOf(kind: JournalEntry['kind']): keyof typeof loggerNames {
   switch (kind.slice(0, kind.indexOf('.'))) {
     case 'quorum':
       return 'quorum';

@@ -14,7 +14,7 @@ export function wrapRoutesWithRequestLog(routes: readonly Route[], logger: Logge
         if (!logger.isOn('DEBUG')) return handler(context, request);
         // Copy the request for logging before calling the handler, because the Produce handler modifies record batches
         // in place.
-        const loggedBody = logger.isOn('TRACE') ? { request: shown(request, secretFields[api.name]) } : {};
+        const loggedBody = logger.isOn('TRACE') ? { request: toLoggableValue(request, secretFields[api.name]) } : {};
         const result = handler(context, request);
         const completed = <Result>(response: Result): Result => {
           logger.log('DEBUG', `Completed request:${lineOf(api.name, context, clock.monotonicMs(), loggedBody)}`);
@@ -51,12 +51,12 @@ function lineOf(name: string, context: RequestContext, nowMs: number, loggedBody
 const secretFields: Readonly<Record<string, string>> = { IncrementalAlterConfigs: 'value', AlterConfigs: 'value' };
 
 /** Prepares a request for logging: byte arrays are replaced by their length, and secrets are redacted. */
-function shown(value: unknown, secretField: string | undefined): unknown {
+function toLoggableValue(value: unknown, secretField: string | undefined): unknown {
   if (value instanceof Uint8Array) return `${value.length} bytes`;
-  if (Array.isArray(value)) return value.map((each: unknown) => shown(each, secretField));
+  if (Array.isArray(value)) return value.map((each: unknown) => toLoggableValue(each, secretField));
   if (typeof value !== 'object' || value === null) return value;
   const fields = Object.entries(value as Readonly<Record<string, unknown>>);
   return Object.fromEntries(
-    fields.map(([name, each]) => [name, name === secretField ? '(redacted)' : shown(each, secretField)]),
+    fields.map(([name, each]) => [name, name === secretField ? '(redacted)' : toLoggableValue(each, secretField)]),
   );
 }

@@ -213,7 +213,7 @@ function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
       ...(isReassigning(registration)
         ? { move: { adding: registration.addingReplicas, removing: registration.removingReplicas } }
         : {}),
-      ...withoutDirectory(registration, image),
+      ...offlineReplicasField(registration, image),
     })),
   };
 }
@@ -222,7 +222,7 @@ function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
  * Lists the partition's replicas that are in an offline log directory. A replica is not listed merely because its
  * broker is down.
  */
-function withoutDirectory(
+function offlineReplicasField(
   registration: PartitionRegistration,
   { cluster }: MetadataImage,
 ): Pick<TopicReport['partitions'][number], 'offlineReplicas'> {

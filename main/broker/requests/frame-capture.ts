@@ -1,5 +1,5 @@
 // Makes size-limited copies of request and response frames for the request inspector. Of a large record set, only the
-// batch headers are copied. The copy is truncated at `keptBytesMax`.
+// batch headers are copied. The copy is truncated at `capturedBytesMax`.
 
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
@@ -7,20 +7,24 @@ import { referenceBytesMin } from '../../wire/protocol/wire-writer.ts';
 import type { CapturedBytes } from '../contract.ts';
 
 /** The maximum number of bytes captured from one frame. */
-const keptBytesMax = 16 * 1024;
+const capturedBytesMax = 16 * 1024;
 const batchesMax = 16;
 const lengthPrefixBytes = 4;
 
 /**
  * Captures a complete frame. `records` lists the frame's record sets in order, as views into `frame`. A record set of
- * `longFrom` bytes or more is reduced to its batch headers.
+ * `headersOnlyBytesMin` bytes or more is reduced to its batch headers.
  */
-export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): CapturedBytes {
+export function captureFrame(
+  frame: Buffer,
+  records: readonly Buffer[],
+  headersOnlyBytesMin = referenceBytesMin,
+): CapturedBytes {
   const capture = new FrameCapture();
   let from = 0;
   for (const each of records) {
     const at = each.byteOffset - frame.byteOffset;
-    if (each.length < longFrom || at < from) continue;
+    if (each.length < headersOnlyBytesMin || at < from) continue;
     capture.keep(frame.subarray(from, at));
     capture.keepHeaders(each);
     from = at + each.length;
@@ -60,7 +64,7 @@ class FrameCapture {
   #size = 0;
 
   keep(bytes: Buffer): void {
-    const room = Math.min(bytes.length, keptBytesMax - this.#keptBytes);
+    const room = Math.min(bytes.length, capturedBytesMax - this.#keptBytes);
     if (room > 0) this.#kept.push(bytes.subarray(0, room));
     this.#keptBytes += room;
     this.#size += room;

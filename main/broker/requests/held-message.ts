@@ -17,11 +17,11 @@ export function buildHeldMessageReport(intercepted: InterceptedMessage): BrokerR
     clientId,
     apiVersion,
     bytes: frameBytes,
-    frame: keptOf(intercepted),
+    frame: captureHeldFrame(intercepted),
   };
 }
 
-function keptOf({ request, message, frame, frameBytes }: InterceptedMessage): CapturedBytes | null {
+function captureHeldFrame({ request, message, frame, frameBytes }: InterceptedMessage): CapturedBytes | null {
   const { apiKey, apiVersion } = request;
   if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;

@@ -17,17 +17,17 @@ import { findErrorsAndRecords, type MessageScanResult } from './message-scan.ts'
 
 const intervalMs = 100;
 /**
- * The maximum number of requests that get a detailed report per interval. `describedPerConnectionMax` is the same limit
- * per connection, and `errorsDescribedMax` is the additional allowance for failed requests.
+ * The maximum number of requests that get a detailed report per interval. `detailedReportsPerConnectionMax` is the same limit
+ * per connection, and `errorReportsMax` is the additional allowance for failed requests.
  */
-const describedMax = 100;
-const describedPerConnectionMax = 30;
-const errorsDescribedMax = 20;
+const detailedReportsMax = 100;
+const detailedReportsPerConnectionMax = 30;
+const errorReportsMax = 20;
 /**
  * The maximum size of the frames captured per interval, in base64 characters. Further requests are reported without
  * their bytes.
  */
-const keptMax = 1024 * 1024;
+const capturedCharsMax = 1024 * 1024;
 
 type Watched = {
   readonly report: { -readonly [K in keyof ConnectionReport]: ConnectionReport[K] };
@@ -53,7 +53,7 @@ export class RequestMonitor implements RequestTap {
   #requestCount = 0;
   #described = 0;
   #errorsDescribed = 0;
-  #kept = 0;
+  #capturedChars = 0;
   #untilMs = 0;
   #withBrokers = false;
   #timer: Timer | null = null;
@@ -102,7 +102,7 @@ export class RequestMonitor implements RequestTap {
     report.principal = context.principal;
     report.software = context.clientSoftware;
     watched.isChanged = true;
-    const isDescribed = this.#described < describedMax && watched.described < describedPerConnectionMax;
+    const isDescribed = this.#described < detailedReportsMax && watched.described < detailedReportsPerConnectionMax;
     const trace = new Trace(this, watched, request, ++this.#requestCount, this.#clock.monotonicMs());
     if (isDescribed) {
       this.#described++;
@@ -152,7 +152,7 @@ export class RequestMonitor implements RequestTap {
   }
 
   captureRequest({ context, body, route }: OpenedRequest): CapturedBytes | null {
-    if (this.#kept >= keptMax || secretRequestApis.has(route.api.key)) return null;
+    if (this.#capturedChars >= capturedCharsMax || secretRequestApis.has(route.api.key)) return null;
     const { records } = route.api.key === ApiKey.Produce ? findErrorsAndRecords(body as object) : nothing;
     return this.#counted(captureFrame(context.requestFrame, records));
   }
@@ -163,7 +163,7 @@ export class RequestMonitor implements RequestTap {
     records: readonly Buffer[],
   ): CapturedBytes | null {
     const { key } = route.api;
-    if (this.#kept >= keptMax || secretResponseApis.has(key)) return null;
+    if (this.#capturedChars >= capturedCharsMax || secretResponseApis.has(key)) return null;
     if (key !== ApiKey.Fetch || context.listener === 'client')
       return this.#counted(captureResponse(encodedResponse, records));
     const frame = Buffer.concat(encodedResponse.chunks, encodedResponse.size).subarray(lengthPrefixBytes);
@@ -176,7 +176,7 @@ export class RequestMonitor implements RequestTap {
    * reached.
    */
   reserveErrorSlot(): boolean {
-    return this.#errorsDescribed++ < errorsDescribedMax;
+    return this.#errorsDescribed++ < errorReportsMax;
   }
 
   ended(trace: Trace, report: RequestReport | null): void {
@@ -187,7 +187,7 @@ export class RequestMonitor implements RequestTap {
   }
 
   #counted(bytes: CapturedBytes): CapturedBytes {
-    this.#kept += bytes.bytes.length;
+    this.#capturedChars += bytes.bytes.length;
     return bytes;
   }
 
@@ -248,7 +248,7 @@ export class RequestMonitor implements RequestTap {
     this.#reports = [];
     this.#described = 0;
     this.#errorsDescribed = 0;
-    this.#kept = 0;
+    this.#capturedChars = 0;
     if (connections.length + requests.length > 0) this.#send({ type: 'requests', connections, requests });
   }
 }

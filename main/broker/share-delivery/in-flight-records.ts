@@ -127,7 +127,7 @@ export class InFlightRecords {
 
   /** The first offset that can be acquired. */
   get nextFetchOffset(): number {
-    const free = this.#ranges.find(isFree);
+    const free = this.#ranges.find(isAcquirable);
     return free === undefined ? this.nextOffset : free.firstOffset;
   }
 
@@ -178,13 +178,13 @@ export class InFlightRecords {
     if (room <= 0) return [];
     // Archive offsets that compaction has removed from the log, since they cannot be delivered.
     this.#archiveFree(fetchOffset, firstRead - 1);
-    const given: DeliveredOffsetRange[] = [];
-    const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, given);
-    const taken = countOf(given);
+    const acquiredRanges: DeliveredOffsetRange[] = [];
+    const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, acquiredRanges);
+    const taken = countOf(acquiredRanges);
     if (!isThrottled && taken < room && last >= this.nextOffset) {
-      this.#acquireNew(wanted, Math.max(firstRead, this.nextOffset), last, room - taken, given);
+      this.#acquireNew(wanted, Math.max(firstRead, this.nextOffset), last, room - taken, acquiredRanges);
     }
-    return given;
+    return acquiredRanges;
   }
 
   /**
@@ -195,7 +195,7 @@ export class InFlightRecords {
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
     { deliveryCountLimit }: DeliveryLimits,
     { first, last, room }: { readonly first: number; readonly last: number; readonly room: number },
-    given: DeliveredOffsetRange[],
+    acquiredRanges: DeliveredOffsetRange[],
   ): boolean {
     const throttledFrom = Math.max(throttledDeliveriesMin, Math.ceil(deliveryCountLimit / 2));
     const before = this.#ranges;
@@ -205,7 +205,7 @@ export class InFlightRecords {
     for (const range of before) {
       const from = Math.max(first, range.firstOffset);
       let to = Math.min(last, range.lastOffset);
-      if (!isFree(range) || from > to || taken >= room || isThrottled) {
+      if (!isAcquirable(range) || from > to || taken >= room || isThrottled) {
         after.push(range);
         continue;
       }
@@ -224,7 +224,7 @@ export class InFlightRecords {
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;
       after.push(...split(range, from, to, (part) => ({ ...part, ...acquired })));
       taken += to - from + 1;
-      addDelivered(given, { firstOffset: from, lastOffset: to, deliveryCount });
+      addDelivered(acquiredRanges, { firstOffset: from, lastOffset: to, deliveryCount });
     }
     this.#ranges = after;
     return isThrottled;
@@ -235,7 +235,7 @@ export class InFlightRecords {
     first: number,
     lastRead: number,
     room: number,
-    given: DeliveredOffsetRange[],
+    acquiredRanges: DeliveredOffsetRange[],
   ): void {
     const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange: rowRecords } = wanted;
     if (this.#ranges.length === 0) {
@@ -252,10 +252,10 @@ export class InFlightRecords {
     let rowFirst = first;
     for (const { firstOffset } of batches) {
       if (isStrict || firstOffset > last || firstOffset - rowFirst < rowRecords) continue;
-      given.push({ firstOffset: rowFirst, lastOffset: firstOffset - 1, deliveryCount: 1 });
+      acquiredRanges.push({ firstOffset: rowFirst, lastOffset: firstOffset - 1, deliveryCount: 1 });
       rowFirst = firstOffset;
     }
-    given.push({ firstOffset: rowFirst, lastOffset: last, deliveryCount: 1 });
+    acquiredRanges.push({ firstOffset: rowFirst, lastOffset: last, deliveryCount: 1 });
   }
 
   /**
@@ -268,7 +268,9 @@ export class InFlightRecords {
   }
 
   #archiveFree(first: number, last: number): void {
-    this.#map(first, last, (part) => (isFree(part) ? { ...part, ...fresh('archived', part.deliveryCount) } : part));
+    this.#map(first, last, (part) =>
+      isAcquirable(part) ? { ...part, ...fresh('archived', part.deliveryCount) } : part,
+    );
   }
 
   // ── acknowledgement and release ──
@@ -287,7 +289,7 @@ export class InFlightRecords {
     const stored: PersistedOffsetRange[] = [];
     for (const batch of batches) {
       if (batch.lastOffset < this.startOffset) continue;
-      const refused = this.#refusal(memberId, batch);
+      const refused = this.#findRejection(memberId, batch);
       if (refused !== null) {
         this.#ranges = before;
         return refused;
@@ -295,7 +297,7 @@ export class InFlightRecords {
       for (const { first, last, type } of runsOf(batch, this.startOffset)) {
         this.#map(first, last, (part) => {
           if (type === 'renew') return { ...part, lockedUntilMs: renewedUntilMs };
-          const next = changed(part, afterType(type, part, deliveryCountLimit), change);
+          const next = changed(part, stateAfterAcknowledgement(type, part, deliveryCountLimit), change);
           stored.push(storedOf(next));
           return next;
         });
@@ -304,7 +306,7 @@ export class InFlightRecords {
     return stored;
   }
 
-  #refusal(memberId: string, { firstOffset, lastOffset }: AcknowledgedBatch): AcknowledgeRejection | null {
+  #findRejection(memberId: string, { firstOffset, lastOffset }: AcknowledgedBatch): AcknowledgeRejection | null {
     if (this.#ranges.length === 0) return 'unknown-offsets';
     if (firstOffset >= this.nextOffset) return 'past-first';
     if (lastOffset >= this.nextOffset) return 'past-last';
@@ -339,7 +341,7 @@ export class InFlightRecords {
     const stored: PersistedOffsetRange[] = [];
     this.#ranges = this.#ranges.map((range) => {
       if (range.state !== 'acquired' || range.change !== null || !shouldRelease(range)) return range;
-      const condition = afterType('release', range, limit);
+      const condition = stateAfterAcknowledgement('release', range, limit);
       const next = change === null ? { ...range, ...condition } : changed(range, condition, change);
       stored.push(storedOf(next));
       return next;
@@ -360,7 +362,10 @@ export class InFlightRecords {
       // If the acquisition lock expired while the failed write was in progress, release the records instead of
       // restoring the acquisition.
       const isLockExpired = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
-      return { ...settled, ...(isLockExpired ? afterType('release', before, deliveryCountLimit) : before) };
+      return {
+        ...settled,
+        ...(isLockExpired ? stateAfterAcknowledgement('release', before, deliveryCountLimit) : before),
+      };
     });
     if (isStored) this.advance();
   }
@@ -417,7 +422,7 @@ function fresh(state: DeliveryState, deliveryCount: number): RangeState {
   return { state, deliveryCount, memberId: noMember, lockedUntilMs: 0 };
 }
 
-function isFree({ state, change }: Range): boolean {
+function isAcquirable({ state, change }: Range): boolean {
   return state === 'available' && change === null;
 }
 
@@ -430,7 +435,11 @@ function changed(range: Range, condition: RangeState, change: PendingShareStateW
   return { ...range, ...condition, change, before: { state, deliveryCount, memberId, lockedUntilMs } };
 }
 
-function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: RangeState, limit: number): RangeState {
+function stateAfterAcknowledgement(
+  type: Exclude<AcknowledgeType, 'renew'>,
+  { deliveryCount }: RangeState,
+  limit: number,
+): RangeState {
   switch (type) {
     case 'accept':
       return fresh('acknowledged', deliveryCount);
@@ -474,16 +483,16 @@ function runsOf({ firstOffset, lastOffset, types }: AcknowledgedBatch, startOffs
   return runs;
 }
 
-function addDelivered(given: DeliveredOffsetRange[], added: DeliveredOffsetRange): void {
-  const before = given.at(-1);
+function addDelivered(acquiredRanges: DeliveredOffsetRange[], added: DeliveredOffsetRange): void {
+  const before = acquiredRanges.at(-1);
   const joins = before !== undefined && before.lastOffset + 1 === added.firstOffset;
   if (joins && before.deliveryCount === added.deliveryCount) {
-    given[given.length - 1] = { ...before, lastOffset: added.lastOffset };
-  } else given.push(added);
+    acquiredRanges[acquiredRanges.length - 1] = { ...before, lastOffset: added.lastOffset };
+  } else acquiredRanges.push(added);
 }
 
-function countOf(given: readonly DeliveredOffsetRange[]): number {
-  return given.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
+function countOf(acquiredRanges: readonly DeliveredOffsetRange[]): number {
+  return acquiredRanges.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
 }
 
 function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): PersistedOffsetRange {

@@ -55,7 +55,7 @@ export class SharePartitionManager {
     this.sessions = new ShareSessionCache(() => options.config().maxShareSessions);
     this.#reads = new ShareFetchReader({
       clock: options.clock,
-      led: (share) => this.#ledBy(share),
+      led: (share) => this.#leaderPartitionOf(share),
       onBytesOut: options.onBytesOut,
     });
   }
@@ -88,7 +88,7 @@ export class SharePartitionManager {
     // Cancel the member's waiting fetches first. Otherwise they would acquire the released records again.
     for (const share of shares) this.#reads.cancelFetches(share, memberId);
     await Promise.all(shares.map((share) => share.release(memberId)));
-    if (!this.sessions.hasMembers(groupId)) this.#forgetGroup(groupId);
+    if (!this.sessions.hasMembers(groupId)) this.#evictGroup(groupId);
   }
 
   connectionClosed(connectionId: string): void {
@@ -116,7 +116,7 @@ export class SharePartitionManager {
     const maxWaitMs = unreadable.length > 0 ? 0 : read.maxWaitMs;
     const { isReadCommitted } = this.settings(groupId);
     const rows = await this.#reads.read({ ...read, partitions, maxWaitMs, isReadCommitted });
-    for (const { partition, errorCode } of rows) if (errorCode !== ErrorCode.NONE) this.#forget(partition);
+    for (const { partition, errorCode } of rows) if (errorCode !== ErrorCode.NONE) this.#evict(partition);
     const delivered = rows.filter(({ acquired }) => acquired.length > 0).map(({ partition }) => partition);
     this.sessions.delivered(groupId, read.memberId, delivered);
     return { rows, unreadable };
@@ -134,7 +134,7 @@ export class SharePartitionManager {
   }
 
   close(): void {
-    for (const { share } of [...this.#cached.values()]) this.#forget(share);
+    for (const { share } of [...this.#cached.values()]) this.#evict(share);
   }
 
   // ── share partitions ──
@@ -158,7 +158,7 @@ export class SharePartitionManager {
       settings: () => this.settings(groupId),
       firstOffset: () => this.#firstOffset(groupId, led),
       onProgress: (each) => this.#reads.wake(each),
-      onUnusable: (each) => this.#forget(each),
+      onUnusable: (each) => this.#evict(each),
     });
     const watcher: PartitionWatcher = {
       isFollower: false,
@@ -171,11 +171,11 @@ export class SharePartitionManager {
   }
 
   #onChange(share: SharePartition, led: Partition, change: PartitionChangeKind): void {
-    if (change === 'state' && (led.isClosed || !led.isLeader)) this.#forget(share);
+    if (change === 'state' && (led.isClosed || !led.isLeader)) this.#evict(share);
     else if (change === 'data') this.#reads.wake(share);
   }
 
-  #ledBy({ groupId, topicId, partition }: SharePartition): Partition | number {
+  #leaderPartitionOf({ groupId, topicId, partition }: SharePartition): Partition | number {
     const cached = this.#cached.get(cacheKey(groupId, topicId, partition));
     if (cached === undefined || cached.led.isClosed || !cached.led.isLeader) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     return cached.led;
@@ -185,7 +185,7 @@ export class SharePartitionManager {
    * Removes a share partition from the cache and fences it. The next fetch reloads its state from the share
    * coordinator.
    */
-  #forget(share: SharePartition): void {
+  #evict(share: SharePartition): void {
     const key = cacheKey(share.groupId, share.topicId, share.partition);
     const cached = this.#cached.get(key);
     if (cached?.share !== share) return;
@@ -195,8 +195,8 @@ export class SharePartitionManager {
     this.#reads.wake(share);
   }
 
-  #forgetGroup(groupId: string): void {
-    for (const { share } of [...this.#cached.values()]) if (share.groupId === groupId) this.#forget(share);
+  #evictGroup(groupId: string): void {
+    for (const { share } of [...this.#cached.values()]) if (share.groupId === groupId) this.#evict(share);
   }
 
   async #firstOffset(groupId: string, led: Partition): Promise<number | ShareError> {

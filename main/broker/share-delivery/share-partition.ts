@@ -55,7 +55,7 @@ export class SharePartition {
   readonly #options: SharePartitionOptions;
   readonly #records = new InFlightRecords();
   #stateEpoch = 0;
-  #unlock: Timer | null = null;
+  #lockExpiryTimer: Timer | null = null;
   /**
    * State changes that wait for the current write to finish. Only one write is in flight at a time, so that the share
    * coordinator never sees the start offset decrease.
@@ -113,8 +113,8 @@ export class SharePartition {
    */
   fence(): void {
     this.phase = 'fenced';
-    this.#unlock?.cancel();
-    this.#unlock = null;
+    this.#lockExpiryTimer?.cancel();
+    this.#lockExpiryTimer = null;
   }
 
   // ── delivery ──
@@ -136,7 +136,7 @@ export class SharePartition {
     const { clock, settings } = this.#options;
     const lockedUntilMs = clock.monotonicMs() + settings().recordLockDurationMs;
     const given = this.#records.acquire({ ...wanted, lockedUntilMs }, this.#limits);
-    this.#armUnlock();
+    this.#scheduleLockExpiry();
     return given;
   }
 
@@ -163,8 +163,8 @@ export class SharePartition {
     const change: PendingShareStateWrite = { id: Symbol(memberId) };
     const renewedUntilMs = clock.monotonicMs() + recordLockDurationMs;
     const stored = this.#records.acknowledge(memberId, batches, change, { deliveryCountLimit, renewedUntilMs });
-    if (typeof stored === 'string') return refusals[stored];
-    this.#armUnlock();
+    if (typeof stored === 'string') return rejectionErrors[stored];
+    this.#scheduleLockExpiry();
     return this.#store(change, stored);
   }
 
@@ -184,7 +184,7 @@ export class SharePartition {
     // If this share partition was fenced during the write, do not report success. The new leader may have loaded the
     // state before the write arrived.
     if (this.#isFenced) return isStored ? clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null) : failure;
-    this.#armUnlock();
+    this.#scheduleLockExpiry();
     if (isFatalShareError(failure.errorCode)) onUnusable(this);
     else onProgress(this);
     return failure;
@@ -226,19 +226,19 @@ export class SharePartition {
 
   // ── acquisition locks ──
 
-  #armUnlock(): void {
-    this.#unlock?.cancel();
-    this.#unlock = null;
+  #scheduleLockExpiry(): void {
+    this.#lockExpiryTimer?.cancel();
+    this.#lockExpiryTimer = null;
     const atMs = this.#records.nextUnlockMs;
     if (atMs === null || this.#isFenced) return;
-    this.#unlock = this.#options.clock.at(atMs, () => this.#expire());
+    this.#lockExpiryTimer = this.#options.clock.at(atMs, () => this.#expire());
   }
 
   #expire(): void {
-    this.#unlock = null;
+    this.#lockExpiryTimer = null;
     const { clock, onProgress } = this.#options;
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
-    this.#armUnlock();
+    this.#scheduleLockExpiry();
     if (stored.length === 0) return;
     // The lock expiry is not rolled back if this write fails. That is safe, because locks are not persisted: the next
     // leader treats these records as available anyway.
@@ -284,7 +284,7 @@ const invalidState = (errorMessage: string): ShareError => ({
 });
 const invalidRequest = (errorMessage: string): ShareError => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
-const refusals: Readonly<Record<AcknowledgeRejection, ShareError>> = {
+const rejectionErrors: Readonly<Record<AcknowledgeRejection, ShareError>> = {
   'not-acquired': invalidState('The batch cannot be acknowledged. The batch is not in the acquired state.'),
   'in-change': invalidState('The record state is invalid. The acknowledgement of delivery could not be completed.'),
   'not-owner': invalidState('Member is not the owner of batch record'),

@@ -110,9 +110,9 @@ export class ShareFetchReader {
     for (const each of woken) this.#retry(each, false);
   }
 
-  #retry(waiting: Waiting, isLastTime: boolean): void {
+  #retry(waiting: Waiting, isLastAttempt: boolean): void {
     if (waiting.deadline === null) return;
-    const rows = this.#attempt(waiting.read, isLastTime);
+    const rows = this.#attempt(waiting.read, isLastAttempt);
     if (rows !== null) this.#settle(waiting, rows);
   }
 
@@ -129,7 +129,7 @@ export class ShareFetchReader {
   }
 
   /** Tries to complete a fetch. Returns null if it should keep waiting. */
-  #attempt(read: ShareReadRequest, isLastTime: boolean): ShareReadResult[] | null {
+  #attempt(read: ShareReadRequest, isLastAttempt: boolean): ShareReadResult[] | null {
     const failed = read.partitions.filter(({ phase }) => phase === 'failed' || phase === 'fenced');
     const free = read.partitions.filter((partition) => partition.canAcquire);
     const bytesEach = Math.max(1, Math.floor(read.maxBytes / Math.max(1, free.length)));
@@ -142,7 +142,7 @@ export class ShareFetchReader {
     }
     // With minBytes 0, do not wait for data. One partition that is able to acquire records is enough.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
-    if (!isLastTime && !isUrgent && !isEnough) return null;
+    if (!isLastAttempt && !isUrgent && !isEnough) return null;
     const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
     let room = read.recordsMax;
     for (const each of found) {
@@ -160,7 +160,7 @@ export class ShareFetchReader {
     const isEmpty =
       read.minBytes > 0 &&
       rows.every(({ errorCode, acquired }) => errorCode === ErrorCode.NONE && acquired.length === 0);
-    return isEmpty && !isLastTime ? null : rows;
+    return isEmpty && !isLastAttempt ? null : rows;
   }
 
   #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): Found {

@@ -42,7 +42,7 @@ export type ShareRequestSource = { readonly connectionId: string; readonly apiVe
  */
 export type ShareAccessCheck = (topicName: string) => number;
 
-const renewFrom = 2;
+const firstVersionWithRenew = 2;
 const strictMode = 1;
 const types: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew'];
 
@@ -146,7 +146,7 @@ export class ShareRequestHandler {
     };
     const readable: ShareSessionPartition[] = [];
     for (const each of session) {
-      const errorCode = this.#refusal(each, access);
+      const errorCode = this.#checkPartitionAccess(each, access);
       if (errorCode === ErrorCode.NONE) readable.push(each);
       else put(each, { errorCode, errorMessage: null, records: [] });
     }
@@ -187,9 +187,9 @@ export class ShareRequestHandler {
     return Promise.all(
       requested.map(async ({ topicId, partition, batches }) => {
         const each = { topicId, partition };
-        const refusal = this.#refusal(each, access);
+        const refusal = this.#checkPartitionAccess(each, access);
         if (refusal !== ErrorCode.NONE) return { ...each, outcome: refused(refusal) };
-        const parsed = parsedBatches(batches, source.apiVersion >= renewFrom, isRenewAck);
+        const parsed = parsedBatches(batches, source.apiVersion >= firstVersionWithRenew, isRenewAck);
         if (parsed === null) return { ...each, outcome: refused(ErrorCode.INVALID_REQUEST) };
         if (parsed.length === 0) return { ...each, outcome: refused(ErrorCode.NONE) };
         return { ...each, outcome: await this.#options.leader.acknowledge(groupId, memberId, each, parsed) };
@@ -197,7 +197,7 @@ export class ShareRequestHandler {
     );
   }
 
-  #refusal({ topicId, partition }: ShareSessionPartition, access: ShareAccessCheck): number {
+  #checkPartitionAccess({ topicId, partition }: ShareSessionPartition, access: ShareAccessCheck): number {
     const topic = this.#options.image().topics.byId.get(topicId);
     if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
     const denied = access(topic.name);

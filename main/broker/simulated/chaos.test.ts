@@ -68,9 +68,14 @@ it.each([1, 2, 3])(
       const before = writer.count;
       const what = await injectRandomFault(cluster);
       for (const id of cluster.ids) {
-        const isWhole = (each: { isrNodes: readonly number[]; leaderId: number }) =>
+        const isFullyReplicated = (each: { isrNodes: readonly number[]; leaderId: number }) =>
           each.isrNodes.length === 3 && each.leaderId > 0;
-        await cluster.until(id, 'orders', (all) => all.length === partitionCount && all.every(isWhole), 30_000);
+        await cluster.until(
+          id,
+          'orders',
+          (all) => all.length === partitionCount && all.every(isFullyReplicated),
+          30_000,
+        );
       }
       await world.runUntil(() => writer.count > before + partitionCount, 30_000);
       const name = `round-${round}`;

@@ -9,10 +9,10 @@ import { injectResponseFaults, type ResponseFaults, type ResponseFaultCounts } f
 const adminCount = 10;
 const topicsEach = 34;
 
-async function administer(seed: number, trouble: ResponseFaults) {
+async function administer(seed: number, responseFaults: ResponseFaults) {
   const counts: ResponseFaultCounts = { late: 0, lost: 0, doubled: 0 };
   const cluster = new SimulatedCluster(seed);
-  cluster.wrapRuntime = (runtime) => injectResponseFaults(runtime, trouble, counts);
+  cluster.wrapRuntime = (runtime) => injectResponseFaults(runtime, responseFaults, counts);
   await cluster.startAll();
   const send: RoundRobinSend = (requestIndex, api, request) =>
     cluster.request(1 + (requestIndex % cluster.ids.length), api, request);

@@ -50,7 +50,7 @@ const retriable: ReadonlySet<number> = new Set([
 ]);
 
 /** Thrown when a request fails permanently. The copier then restarts from its committed offset. */
-class Refused extends Error {}
+class FatalRequestError extends Error {}
 
 export class SimulatedCopier {
   /** Called just before each request is sent, so that a test can inject a fault into the broker. */
@@ -91,7 +91,7 @@ export class SimulatedCopier {
         for (let from = await this.#committedOffset(); from < this.#options.inputCount;) from = await this.#copy(from);
         isDone = true;
       } catch (error) {
-        if (!(error instanceof Refused)) throw error;
+        if (!(error instanceof FatalRequestError)) throw error;
         this.restarts.push(error.message);
       }
     }
@@ -166,10 +166,10 @@ export class SimulatedCopier {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
       if (code === ErrorCode.NONE) return;
-      if (code !== null && !retriable.has(code)) throw new Refused(`${what}: ${errorName(code)}`);
+      if (code !== null && !retriable.has(code)) throw new FatalRequestError(`${what}: ${errorName(code)}`);
       await this.#pause();
     }
-    throw new Refused(`${what}: still failing after ${attemptsMax} attempts`);
+    throw new FatalRequestError(`${what}: still failing after ${attemptsMax} attempts`);
   }
 
   async #coordinated<Q, P>(

@@ -83,7 +83,7 @@ export class SimulatedWriter {
     const request = { acks: -1, timeoutMs: attemptTimeoutMs, topicData };
     // Version 12 is the last to identify topics by name, so no topic id is needed.
     const options = { timeoutMs: attemptTimeoutMs, version: 12 };
-    const response = await this.#client.send(leader, produceApi, request, options).catch(unlessReachable);
+    const response = await this.#client.send(leader, produceApi, request, options).catch(nullOnNetworkError);
     return response?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE;
   }
 
@@ -92,7 +92,7 @@ export class SimulatedWriter {
     const request = { topics: [{ name: this.#topic }], allowAutoTopicCreation: false };
     const response = await this.#client
       .send(id, metadataApi, request, { timeoutMs: attemptTimeoutMs })
-      .catch(unlessReachable);
+      .catch(nullOnNetworkError);
     return response?.topics[0] ?? null;
   }
 
@@ -104,7 +104,7 @@ export class SimulatedWriter {
       const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: this.#topic, partitions }] };
       const options = { timeoutMs: attemptTimeoutMs, version: 12 };
       const response =
-        leader < 0 ? null : await this.#client.send(leader, fetchApi, request, options).catch(unlessReachable);
+        leader < 0 ? null : await this.#client.send(leader, fetchApi, request, options).catch(nullOnNetworkError);
       const found = response?.responses[0]?.partitions[0];
       if (found?.errorCode === ErrorCode.NONE) {
         return { records: found.records ?? Buffer.alloc(0), highWatermark: found.highWatermark };
@@ -120,7 +120,7 @@ export class SimulatedWriter {
   }
 }
 
-function unlessReachable(error: unknown): null {
+function nullOnNetworkError(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;
 }

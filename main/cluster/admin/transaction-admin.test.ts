@@ -40,9 +40,9 @@ const hanging = (openForMs: number) => findHangingTransactions(client, cluster.w
 const nothing = { found: [], unseen: [] };
 
 async function coordinator(): Promise<number> {
-  const asked = { keyType: 1, coordinatorKeys: [transactionalId] };
+  const request = { keyType: 1, coordinatorKeys: [transactionalId] };
   for (;;) {
-    const answer = await settle(client.sendToAny(findCoordinatorApi, asked));
+    const answer = await settle(client.sendToAny(findCoordinatorApi, request));
     const found = answer.coordinators[0];
     if (found?.errorCode === 0) return found.nodeId;
     await cluster.world.runFor(50);
@@ -135,45 +135,45 @@ test('an open transaction that its coordinator does not track is reported as han
  * the cluster.
  */
 function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
-  const send = client.send.bind(client) as (...question: unknown[]) => Promise<unknown>;
+  const send = client.send.bind(client) as (...args: unknown[]) => Promise<unknown>;
   client.send = ((nodeId: number, api: unknown, ...rest: unknown[]) =>
     answer(nodeId, api) ?? send(nodeId, api, ...rest)) as typeof client.send;
 }
-const silence = (): Promise<never> => Promise.reject(new NetworkError('timeout', 'no answer'));
+const timeOut = (): Promise<never> => Promise.reject(new NetworkError('timeout', 'no answer'));
 
 /** A producer id that no transaction coordinator has issued. */
-const stranger = { producerId: 777, producerEpoch: 0 };
+const unknownProducer = { producerId: 777, producerEpoch: 0 };
 
 test('transactions are not reported as safe to abort while the coordinator is unresponsive', async () => {
   const own = await begin();
   await write(own, 1);
-  await write(stranger, 1, 11);
+  await write(unknownProducer, 1, 11);
   await cluster.world.runFor(5000);
   const silent = await coordinator();
-  intercept((nodeId, api) => (nodeId === silent && api === listTransactionsApi ? silence() : undefined));
+  intercept((nodeId, api) => (nodeId === silent && api === listTransactionsApi ? timeOut() : undefined));
   const doubt = `broker ${silent} does not respond, and may be its coordinator`;
   const { found } = await settle(hanging(1000));
   expect(found.map((each) => [each.producerId, each.doubt])).toEqual([
     [own.producerId, doubt],
-    [stranger.producerId, doubt],
+    [unknownProducer.producerId, doubt],
   ]);
 });
 
 test('a hanging transaction is still reported as safe to abort if only non-coordinator brokers are unresponsive', async () => {
   await write(await begin(), 1);
-  await write(stranger, 1, 11);
+  await write(unknownProducer, 1, 11);
   await cluster.world.runFor(5000);
   const busy = await coordinator();
-  intercept((nodeId, api) => (nodeId !== busy && api === listTransactionsApi ? silence() : undefined));
+  intercept((nodeId, api) => (nodeId !== busy && api === listTransactionsApi ? timeOut() : undefined));
   const { found } = await settle(hanging(1000));
-  expect(found).toMatchObject([{ producerId: stranger.producerId, doubt: null }]);
+  expect(found).toMatchObject([{ producerId: unknownProducer.producerId, doubt: null }]);
 });
 
 test('an unresponsive partition leader is reported as a problem instead of failing the whole lookup', async () => {
   await write(await begin(), 5);
-  await write(stranger, 1, 11);
+  await write(unknownProducer, 1, 11);
   const silent = client.leaderOf('ledger', 0);
-  intercept((nodeId, api) => (nodeId === silent && api === describeProducersApi ? silence() : undefined));
+  intercept((nodeId, api) => (nodeId === silent && api === describeProducersApi ? timeOut() : undefined));
   const { found, unseen } = await settle(hanging(0));
   expect(found).toEqual([]);
   expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} does not respond`]);

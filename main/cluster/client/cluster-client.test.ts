@@ -39,8 +39,8 @@ test('a request forwarded to the controller fails with CONTROLLER_UNREACHABLE af
   await world.settle(client.refresh(null));
   for (const id of cluster.ids) world.pause(id);
   const startedMs = runtime.clock.monotonicMs();
-  const question = client.sendViaBrokerToController(describeQuorumApi, { topics: [] }, 1000);
-  await expect(world.settle(question, 30_000)).rejects.toMatchObject({ code: 'CONTROLLER_UNREACHABLE' });
+  const request = client.sendViaBrokerToController(describeQuorumApi, { topics: [] }, 1000);
+  await expect(world.settle(request, 30_000)).rejects.toMatchObject({ code: 'CONTROLLER_UNREACHABLE' });
   expect(runtime.clock.monotonicMs() - startedMs).toBeLessThan(4500);
 });
 

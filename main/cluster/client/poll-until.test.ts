@@ -6,11 +6,11 @@ test.each([
   ['seen at once', 0, 0],
   ['seen a moment later', 5, 100],
   ['never seen, and given up', Infinity, 2000],
-])('pollUntil waits the expected time for a change that is %s', async (_name, lateLooks, tookMs) => {
+])('pollUntil waits the expected time for a change that is %s', async (_name, failingChecks, tookMs) => {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock } = world.runtimeFor(1);
   const startMs = clock.monotonicMs();
-  let looks = 0;
-  await world.settle(pollUntil(clock, () => Promise.resolve(looks++ >= lateLooks)));
+  let checks = 0;
+  await world.settle(pollUntil(clock, () => Promise.resolve(checks++ >= failingChecks)));
   expect(Math.round(clock.monotonicMs() - startMs)).toBe(tookMs);
 });

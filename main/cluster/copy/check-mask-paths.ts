@@ -4,15 +4,15 @@
 
 import type { MaskRules } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { Portion } from './source-reader.ts';
+import type { CopyChunk } from './source-reader.ts';
 
 /**
  * Reads the topics round-robin, one chunk at a time, until every mask path has matched a field. One chunk is usually
  * enough. Throws ClusterError if records were decoded but a path matched none of their fields.
  */
-export async function requireMatchingPaths(
+export async function requireMaskPathsToMatch(
   rules: MaskRules,
-  topics: ReadonlyMap<string, AsyncGenerator<Portion>>,
+  topics: ReadonlyMap<string, AsyncGenerator<CopyChunk>>,
   onPortion: (topic: string) => void,
 ): Promise<void> {
   // In `allExcept` mode, the paths name the fields to leave unmasked. A misspelled path then only masks more than

@@ -10,7 +10,7 @@ import * as v from 'valibot';
 import { encodeHex } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CopyOptions } from './copy-types.ts';
-import { keyedHashOf } from './mask-secret.ts';
+import { createMaskHash } from './mask-secret.ts';
 
 const settings = v.record(v.string(), v.string());
 
@@ -63,10 +63,10 @@ export const restartAdvice = 'delete the copy and start again';
  * Returns a hash of the options that must stay the same when a copy is resumed: the filter, the record count, the mask
  * rules and the secret.
  */
-export function fingerprintOf({ slice, masking }: CopyOptions): string {
+export function hashCopyOptions({ slice, masking }: CopyOptions): string {
   const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
   const text = `checkpoint ${JSON.stringify([slice.expression, slice.count, rules])}`;
-  return encodeHex(masking ? keyedHashOf(masking.secret)(text) : createHash('sha256').update(text).digest());
+  return encodeHex(masking ? createMaskHash(masking.secret)(text) : createHash('sha256').update(text).digest());
 }
 
 /**
@@ -78,7 +78,7 @@ export function readCheckpoint(options: CopyOptions): Checkpoint | null {
   if (text === null) return null;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), checkpoint), text);
   if (!parsed.success) throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', restartAdvice);
-  if (parsed.output.fingerprint === fingerprintOf(options)) return parsed.output;
+  if (parsed.output.fingerprint === hashCopyOptions(options)) return parsed.output;
   throw new ClusterError(
     'CANNOT_RESUME',
     'the copy was started with another record count, filter, set of mask paths or masking secret',

@@ -7,9 +7,9 @@ import { groupBy } from '../../core/group-by.ts';
 import { maskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
-import { requireMatchingPaths } from './check-mask-paths.ts';
-import { fingerprintOf, readCheckpoint, recoverTopic, type Checkpoint, type TopicState } from './checkpoint.ts';
-import { resultOf, totalsOf } from './copy-result.ts';
+import { requireMaskPathsToMatch } from './check-mask-paths.ts';
+import { hashCopyOptions, readCheckpoint, recoverTopic, type Checkpoint, type TopicState } from './checkpoint.ts';
+import { buildCopyResult, computeCopyTotals } from './copy-result.ts';
 import type { CopyOptions, CopyProgress, CopyResult, GroupOffset } from './copy-types.ts';
 import { SourceReader } from './source-reader.ts';
 import { TopicWriter } from './topic-writer.ts';
@@ -21,29 +21,32 @@ import { TopicWriter } from './topic-writer.ts';
 export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
   await requireValidOptions(options);
   const resumed = readCheckpoint(options);
-  const checkpoint: Checkpoint = resumed ?? { version: 1, fingerprint: fingerprintOf(options), topics: [] };
+  const checkpoint: Checkpoint = resumed ?? { version: 1, fingerprint: hashCopyOptions(options), topics: [] };
   const rules = options.masking?.rules ?? null;
   const reader = new SourceReader(options);
   const save = (): void => options.checkpoint.write(JSON.stringify(checkpoint));
   const report = (phase: CopyProgress['phase'], topic: string): void =>
-    options.onProgress?.({ phase, topic, ...totalsOf(checkpoint.topics) });
+    options.onProgress?.({ phase, topic, ...computeCopyTotals(checkpoint.topics) });
   try {
     if (resumed === null) {
       checkpoint.topics = await locateTopics(options, reader, (topic) => report('locating', topic));
-      const portions = new Map(checkpoint.topics.map((each) => [each.topic, reader.read(each.topic, restOf(each))]));
-      if (rules !== null) await requireMatchingPaths(rules, portions, (topic) => report('checking', topic));
+      const portions = new Map(
+        checkpoint.topics.map((each) => [each.topic, reader.read(each.topic, remainingRangeOf(each))]),
+      );
+      if (rules !== null) await requireMaskPathsToMatch(rules, portions, (topic) => report('checking', topic));
       save();
     } else for (const state of checkpoint.topics) recoverTopic(state, await targetEndsOf(options, state.topic));
     for (const state of checkpoint.topics) {
-      await copyTopic(new TopicWriter(options, state, save), reader.read(state.topic, restOf(state)), {
+      await copyTopic(new TopicWriter(options, state, save), reader.read(state.topic, remainingRangeOf(state)), {
         save,
         onPortion: () => report('copying', state.topic),
       });
     }
     save();
-    return resultOf(checkpoint, rules, true);
+    return buildCopyResult(checkpoint, rules, true);
   } catch (error) {
-    if (options.signal?.aborted === true && error === options.signal.reason) return resultOf(checkpoint, rules, false);
+    if (options.signal?.aborted === true && error === options.signal.reason)
+      return buildCopyResult(checkpoint, rules, false);
     throw error;
   }
 }
@@ -117,7 +120,7 @@ function initialState(
   return { topic, partitions, pending: [], matchedPaths: [], ...counts, changedSettings: {}, settingsToRestore: {} };
 }
 
-function restOf({ partitions }: TopicState): ReadRange {
+function remainingRangeOf({ partitions }: TopicState): ReadRange {
   return {
     positions: partitions.map(({ partition, next }) => ({ partition, offset: next })),
     until: partitions.map(({ partition, until }) => ({ partition, offset: until })),

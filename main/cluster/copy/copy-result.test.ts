@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TopicState } from './checkpoint.ts';
-import { resultOf } from './copy-result.ts';
+import { buildCopyResult } from './copy-result.ts';
 
 function copiedTopic(topic: string, matchedPaths: string[]): TopicState {
   const offsets = { from: 0, next: 1, until: 1, targetEnd: 1 };
@@ -10,7 +10,7 @@ function copiedTopic(topic: string, matchedPaths: string[]): TopicState {
 }
 
 const warningsOf = (paths: string[], ...topics: TopicState[]): readonly string[] =>
-  resultOf({ version: 1, fingerprint: '', topics }, { mode: 'only', paths }, true).warnings;
+  buildCopyResult({ version: 1, fingerprint: '', topics }, { mode: 'only', paths }, true).warnings;
 
 test('warns that a topic’s values were copied unmasked even if its keys were masked', () => {
   const topics = [copiedTopic('users', ['key', 'email']), copiedTopic('orders', ['key'])];

@@ -9,7 +9,7 @@ const namedTopicsMax = 10;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
-export function totalsOf(topics: readonly TopicState[]): Omit<CopyProgress, 'phase' | 'topic'> {
+export function computeCopyTotals(topics: readonly TopicState[]): Omit<CopyProgress, 'phase' | 'topic'> {
   const partitions = topics.flatMap((topic) => topic.partitions);
   const total = (valueOf: (partition: PartitionState) => number): number => sum(partitions.map(valueOf));
   return {
@@ -20,9 +20,9 @@ export function totalsOf(topics: readonly TopicState[]): Omit<CopyProgress, 'pha
   };
 }
 
-export function resultOf(checkpoint: Checkpoint, rules: MaskRules | null, isComplete: boolean): CopyResult {
+export function buildCopyResult(checkpoint: Checkpoint, rules: MaskRules | null, isComplete: boolean): CopyResult {
   const topics = checkpoint.topics.map(summarizeTopic);
-  const { copied, skipped } = totalsOf(checkpoint.topics);
+  const { copied, skipped } = computeCopyTotals(checkpoint.topics);
   const groupOffsets = checkpoint.topics.flatMap(({ topic, partitions }) =>
     partitions.flatMap(({ partition, groups }) =>
       groups.map(({ groupId, targetOffset }) => ({ groupId, topic, partition, offset: targetOffset })),

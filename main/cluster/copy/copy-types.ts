@@ -5,7 +5,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { Masking } from '../../serde/masking/mask-rules.ts';
 
 /** Selects the committed records to copy from each topic. A record must satisfy all of the conditions. */
-export type RecordSlice = {
+export type CopySelection = {
   /** Copy only this many of each topic's newest records. Null means no limit. */
   readonly count: number | null;
   /**
@@ -44,7 +44,7 @@ export type CopyOptions = {
   readonly target: Bridge['request'];
   readonly clock: Clock;
   readonly topics: readonly string[];
-  readonly slice: RecordSlice;
+  readonly slice: CopySelection;
   /** The mask rules and secret, or null to copy records unchanged. They must be the same when a copy is resumed. */
   readonly masking: Masking | null;
   /**

@@ -11,7 +11,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { Messages } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
-import { hmacWith } from './mask-secret.ts';
+import { createHmacHash } from './mask-secret.ts';
 import { createMasker, findRecords, maskRecord, type SourceRecord } from './read-portion.ts';
 
 const sampledMax = 100;
@@ -21,7 +21,7 @@ const shownLengthMax = 4000;
  * All previews in this process use the same random hash key, so that the masked values on screen do not change while
  * the user edits the rules.
  */
-const previewHash = hmacWith(randomBytes(32));
+const previewHash = createHmacHash(randomBytes(32));
 
 export async function previewMask(messages: Messages, input: InputOf<'copy.previewMask'>): Promise<MaskPreview> {
   const { topic, places, rules } = input;

@@ -14,11 +14,11 @@ export function generateMaskSecret(): string {
  * guesses of the secret, so the key is derived with scrypt to make guessing slow. The salt is fixed, so that the same
  * secret always gives the same masked values.
  */
-export function keyedHashOf(secret: string): KeyedHash {
-  if (latest?.secret !== secret) latest = { secret, hash: hmacWith(scryptSync(secret, 'highwater masks 1', 32)) };
+export function createMaskHash(secret: string): KeyedHash {
+  if (latest?.secret !== secret) latest = { secret, hash: createHmacHash(scryptSync(secret, 'highwater masks 1', 32)) };
   return latest.hash;
 }
 
-export function hmacWith(key: Uint8Array): KeyedHash {
+export function createHmacHash(key: Uint8Array): KeyedHash {
   return (text) => createHmac('sha256', key).update(text).digest();
 }

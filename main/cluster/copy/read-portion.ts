@@ -12,7 +12,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { rethrowAsInvalidFilter, type Messages } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
-import { keyedHashOf } from './mask-secret.ts';
+import { createMaskHash } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
 type Skipped = CopyReadResponse['skipped'];
@@ -53,7 +53,7 @@ async function pack(
   records: readonly SourceRecord[],
   masking: Masking | null,
 ): Promise<CopyReadResponse> {
-  const masker = masking && createMasker(topic, masking.rules, keyedHashOf(masking.secret));
+  const masker = masking && createMasker(topic, masking.rules, createMaskHash(masking.secret));
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
   const packer = new RecordPacker();
   const offsets: number[] = [];

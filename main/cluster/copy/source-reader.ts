@@ -10,7 +10,7 @@ import { findRangeOfLastRecords } from '../messages/last-records.ts';
 import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
 import type { CopyOptions } from './copy-types.ts';
 
-export type Portion = OutputOf<'copy.read'>;
+export type CopyChunk = OutputOf<'copy.read'>;
 
 const firstLimit = 100;
 const portionBytesMax = 1_600_000;
@@ -59,7 +59,7 @@ export class SourceReader {
   }
 
   /** Yields the records of the range in chunks. Throws ClusterError if a partition stays unreadable. */
-  async *read(topic: string, range: ReadRange): AsyncGenerator<Portion> {
+  async *read(topic: string, range: ReadRange): AsyncGenerator<CopyChunk> {
     const { slice, masking, bytesPerSecond, clock } = this.#options;
     const ends = offsetsByPartition(range.until);
     const isOpen = ({ partition, offset }: PartitionOffset): boolean => offset < (ends.get(partition) ?? 0);
@@ -102,7 +102,7 @@ export class SourceReader {
   };
 }
 
-function unreadable(topic: string, { problems: [problem] }: Portion): ClusterError {
+function unreadable(topic: string, { problems: [problem] }: CopyChunk): ClusterError {
   const what = problem === undefined ? topic : `${topic}-${problem.partition}`;
   const why = problem?.message ?? 'the source returns no records';
   return new ClusterError('NOT_READ', `${what} could not be read: ${why}`, 'resume the copy when it is readable');

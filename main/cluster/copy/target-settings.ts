@@ -5,7 +5,7 @@ import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 
 type Config = { readonly name: string; readonly value: string | null };
 
-export type WriteFacts = {
+export type PlannedWrite = {
   /** The range of the records' timestamps, or null if none has one. */
   readonly timestamps: { readonly oldest: number; readonly newest: number } | null;
   readonly batchBytes: number;
@@ -24,14 +24,18 @@ const unlimitedMs = '9223372036854775807';
  * The target's `retention.ms` is made unlimited if a copied record would expire within this time, or within half of
  * `retention.ms` if that is longer.
  */
-const shortestStayMs = 30 * 60_000;
+const remainingRetentionMsMin = 30 * 60_000;
 /**
  * A safety margin for the checks against `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`,
  * because the write reaches the broker a little later.
  */
 const marginMs = 60_000;
 
-export function neededSettings(configs: readonly Config[], facts: WriteFacts, nowMs: number): SettingChanges {
+export function findNeededConfigChanges(
+  configs: readonly Config[],
+  facts: PlannedWrite,
+  nowMs: number,
+): SettingChanges {
   const valueOf = (wanted: string): string | null => configs.find(({ name }) => name === wanted)?.value ?? null;
   const isBelow = (name: string, needed: number): boolean => Number(valueOf(name) ?? Infinity) < needed;
   const { deletes, retentionMs, retentionBytes } = parseRetentionConfigs(configs);
@@ -49,7 +53,7 @@ export function neededSettings(configs: readonly Config[], facts: WriteFacts, no
   const [before, after] = ['message.timestamp.before.max.ms', 'message.timestamp.after.max.ms'];
   if (isBelow(before, ageMs + marginMs)) temporary[before] = unlimitedMs;
   if (isBelow(after, aheadMs + marginMs)) temporary[after] = unlimitedMs;
-  const expiresSoon = retentionMs - ageMs < Math.max(shortestStayMs, retentionMs / 2);
+  const expiresSoon = retentionMs - ageMs < Math.max(remainingRetentionMsMin, retentionMs / 2);
   if (deletes && retentionMs >= 0 && expiresSoon) permanent['retention.ms'] = '-1';
   return changes;
 }

@@ -11,8 +11,8 @@ import { ClusterError } from '../cluster-error.ts';
 import { offsetsByPartition } from '../messages/read-range.ts';
 import type { PartitionState, TopicState } from './checkpoint.ts';
 import type { CopyOptions } from './copy-types.ts';
-import type { Portion } from './source-reader.ts';
-import { neededSettings, type WriteFacts } from './target-settings.ts';
+import type { CopyChunk } from './source-reader.ts';
+import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts';
 
 /** A source record and its position. For a skipped record, `record` is the reason instead. */
 type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
@@ -49,7 +49,7 @@ export class TopicWriter {
     });
   }
 
-  async write(portion: Portion): Promise<void> {
+  async write(portion: CopyChunk): Promise<void> {
     const state = this.#state;
     state.matchedPaths = [...new Set([...state.matchedPaths, ...portion.matchedPaths])];
     let [entries, bytes]: [Entry[], number] = [[], 0];
@@ -87,7 +87,7 @@ export class TopicWriter {
    * Returns the records of a chunk, including skipped ones, sorted by partition and offset. Schema ids are translated
    * to those of the target's registry.
    */
-  async #entriesOf({ records, offsets, skipped }: Portion): Promise<readonly Entry[]> {
+  async #entriesOf({ records, offsets, skipped }: CopyChunk): Promise<readonly Entry[]> {
     const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));
     const { compacts } = parseRetentionConfigs(await this.#currentConfigs());
     for (const [index, read] of unpackRecords(Buffer.from(records, 'base64')).entries()) {
@@ -104,7 +104,7 @@ export class TopicWriter {
     const after = state.partitions.map((before) => advance(before, byPartition.get(before.partition) ?? []));
     const records = entries.flatMap(({ record }) => (typeof record === 'string' ? [] : [record]));
     if (records.length > 0) {
-      await this.#adjustSettings(factsOf([...byPartition.values()], records, after));
+      await this.#adjustSettings(summarizeWrite([...byPartition.values()], records, after));
       state.pending = after.filter(({ partition }) => byPartition.has(partition));
       this.#save();
       await this.#produce(records);
@@ -132,11 +132,11 @@ export class TopicWriter {
     return this.#configs;
   }
 
-  async #adjustSettings(facts: WriteFacts): Promise<void> {
+  async #adjustSettings(facts: PlannedWrite): Promise<void> {
     const { target, clock } = this.#options;
     const state = this.#state;
     const configs = await this.#currentConfigs();
-    const { temporary, permanent } = neededSettings(configs, facts, clock.wallMs());
+    const { temporary, permanent } = findNeededConfigChanges(configs, facts, clock.wallMs());
     const set = { ...temporary, ...permanent };
     if (Object.keys(set).length === 0) return;
     for (const { name, value, source } of configs) {
@@ -186,11 +186,11 @@ function advance(before: PartitionState, entries: readonly Entry[]): PartitionSt
   };
 }
 
-function factsOf(
+function summarizeWrite(
   batches: readonly (readonly Entry[])[],
   records: readonly PackedRecord[],
   after: readonly PartitionState[],
-): WriteFacts {
+): PlannedWrite {
   const times = records.map(({ timestamp }) => Number(timestamp)).filter((time) => time >= 0);
   return {
     timestamps: times.length === 0 ? null : { oldest: Math.min(...times), newest: Math.max(...times) },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { BrokerHealthCheck } from './broker-health-check.ts';
 
-function start(answerMs: () => number | null) {
+function start(responseMs: () => number | null) {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock } = world.runtimeFor(1);
   const told: boolean[] = [];
@@ -10,7 +10,7 @@ function start(answerMs: () => number | null) {
     clock,
     ask: () =>
       new Promise<void>((resolve) => {
-        const takes = answerMs();
+        const takes = responseMs();
         if (takes !== null) clock.at(clock.monotonicMs() + takes, resolve);
       }),
     everyMs: () => 1500,

@@ -123,9 +123,9 @@ test('each poll sends at most one OffsetFetch per coordinator', async () => {
   const send = vi.spyOn(client, 'send');
   const before = page.looks;
   await cluster.world.runFor(10_000);
-  const questions = send.mock.calls.filter(([, api]) => api === offsetFetchApi).length;
-  expect(questions).toBeGreaterThan(0);
-  expect(questions).toBeLessThanOrEqual(3 * (page.looks - before + 1));
+  const offsetFetches = send.mock.calls.filter(([, api]) => api === offsetFetchApi).length;
+  expect(offsetFetches).toBeGreaterThan(0);
+  expect(offsetFetches).toBeLessThanOrEqual(3 * (page.looks - before + 1));
   const seen = watch.view.view().groups.map(({ groupId, totalLag }) => ({ groupId, totalLag }));
   expect(seen.toSorted((a, b) => a.groupId.localeCompare(b.groupId, 'en', { numeric: true }))).toEqual(
     groupIds.map((groupId) => ({ groupId, totalLag: 0 })),
@@ -207,7 +207,7 @@ test('min.insync.replicas is fetched once a topic is under-replicated', async ()
 test('an unreachable controller is reported and does not lengthen the polling interval', async () => {
   const { cluster, watch, page, client } = await watched(9);
   const { clock } = cluster.world.runtimeFor(200);
-  const asked = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
+  const controllerSpy = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
     await pause(clock, 6000);
     throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does');
   });
@@ -217,7 +217,7 @@ test('an unreachable controller is reported and does not lengthen the polling in
   expect(page.looks - before).toBeGreaterThanOrEqual(3);
   expect(watch.view.facts.external).toMatchObject({ everyMs: 2000, isControllerSilent: true });
   expect(watch.view.view().partitions).toHaveLength(6);
-  asked.mockRestore();
+  controllerSpy.mockRestore();
   await cluster.world.runFor(10_000);
   expect(watch.view.facts.external).toMatchObject({ isControllerSilent: false, gaps: [] });
   watch.stop();

@@ -26,11 +26,11 @@ afterEach(async () => {
   for (const server of servers.splice(0)) await server.close();
 });
 
-type Place = { readonly host: string; readonly port: number };
+type Address = { readonly host: string; readonly port: number };
 
 /** Starts a fake broker that advertises the given addresses, or its own by default. */
 async function broker(
-  advertised: (own: Place) => readonly Place[] = (own) => [own],
+  advertised: (own: Address) => readonly Address[] = (own) => [own],
   changes: Partial<ServerTls> | null = null,
 ): Promise<number> {
   const { authority, broker: identity } = await getTestCertificates();
@@ -91,7 +91,7 @@ async function broker(
 }
 
 /** Starts a server that accepts connections and then ignores or closes them. */
-async function mute(ends: boolean): Promise<number> {
+async function startSilentServer(ends: boolean): Promise<number> {
   const server: Server = createServer((socket) => {
     socket.on('error', () => undefined);
     if (ends) socket.destroy();
@@ -103,7 +103,7 @@ async function mute(ends: boolean): Promise<number> {
 }
 
 async function closedPort(): Promise<number> {
-  const port = await mute(true);
+  const port = await startSilentServer(true);
   await servers.pop()?.close();
   return port;
 }
@@ -174,11 +174,11 @@ test('the next bootstrap address is tried when one is unreachable', async () => 
 });
 
 test('a server that never responds is distinguished from one that closes the connection', async () => {
-  expect(lastOf(await run(await mute(false), {}, 300))).toMatchObject({
+  expect(lastOf(await run(await startSilentServer(false), {}, 300))).toMatchObject({
     stage: 'api-versions',
     message: expect.stringContaining('does not respond') as string,
   });
-  expect(lastOf(await run(await mute(true)))).toMatchObject({
+  expect(lastOf(await run(await startSilentServer(true)))).toMatchObject({
     stage: 'api-versions',
     message: expect.stringContaining('closes the connection') as string,
   });

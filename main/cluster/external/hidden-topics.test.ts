@@ -5,10 +5,10 @@ import { HiddenTopicDetector } from './hidden-topics.ts';
 
 test('a topic that disappears from the list counts as hidden only if a Metadata request for it is denied', async () => {
   const refused = new Set(['payments']);
-  const asked: string[] = [];
+  const requested: string[] = [];
   const client = {
     sendToAny: (_api: unknown, { topics }: { topics: readonly { name: string }[] }) => {
-      asked.push(...topics.map(({ name }) => name));
+      requested.push(...topics.map(({ name }) => name));
       const { TOPIC_AUTHORIZATION_FAILED, UNKNOWN_TOPIC_OR_PARTITION } = ErrorCode;
       return Promise.resolve({
         topics: topics.map(({ name }) => {
@@ -18,10 +18,10 @@ test('a topic that disappears from the list counts as hidden only if a Metadata 
     },
   } as unknown as ClusterClient;
   const hidden = new HiddenTopicDetector(client);
-  const look = async (...listed: readonly string[]) => [...(await hidden.poll(new Set(listed)))];
-  expect(await look('orders', 'payments', 'ledger')).toEqual([]);
-  expect(await look('orders')).toEqual(['payments']);
-  expect(await look('orders')).toEqual(['payments']);
-  expect(asked).toEqual(['payments', 'ledger']);
-  expect(await look('orders', 'payments')).toEqual([]);
+  const pollHidden = async (...listed: readonly string[]) => [...(await hidden.poll(new Set(listed)))];
+  expect(await pollHidden('orders', 'payments', 'ledger')).toEqual([]);
+  expect(await pollHidden('orders')).toEqual(['payments']);
+  expect(await pollHidden('orders')).toEqual(['payments']);
+  expect(requested).toEqual(['payments', 'ledger']);
+  expect(await pollHidden('orders', 'payments')).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { buildBrokerReports } from './observed-reports.ts';
 import { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
-type Seen = {
+type ObservationOptions = {
   alive?: readonly number[];
   leader?: number;
   inSyncReplicas?: readonly number[];
@@ -15,14 +15,14 @@ type Seen = {
   members?: readonly string[];
 };
 
-function look({
+function buildObservation({
   alive = [1, 2, 3],
   leader = 1,
   inSyncReplicas = [1, 2, 3],
   end = 10,
   topicId = 'a',
   members = [],
-}: Seen = {}): ClusterObservation {
+}: ObservationOptions = {}): ClusterObservation {
   const partition = {
     partition: 0,
     leader,
@@ -55,41 +55,42 @@ function look({
 }
 
 test('a broker leaving and returning produces fencing, leader and ISR events', () => {
-  const after = look({ alive: [2, 3], leader: 2, inSyncReplicas: [2, 3] });
-  expect(deriveEventsBetweenPolls(look(), after)).toMatchObject([
+  const after = buildObservation({ alive: [2, 3], leader: 2, inSyncReplicas: [2, 3] });
+  expect(deriveEventsBetweenPolls(buildObservation(), after)).toMatchObject([
     { kind: 'broker.fenced', brokerId: 1 },
     { kind: 'partition.leaderElected', topic: 'orders', partition: 0, leader: 2, previousLeader: 1 },
     { kind: 'partition.isrShrunk', changed: [1], inSyncReplicas: [2, 3] },
   ]);
-  expect(deriveEventsBetweenPolls(after, look({ leader: 2 }))).toMatchObject([
+  expect(deriveEventsBetweenPolls(after, buildObservation({ leader: 2 }))).toMatchObject([
     { kind: 'broker.unfenced', brokerId: 1 },
     { kind: 'partition.isrExpanded', changed: [1] },
   ]);
 });
 
 test('writing records produces no events', () => {
-  expect(deriveEventsBetweenPolls(look(), look({ end: 500 }))).toEqual([]);
+  expect(deriveEventsBetweenPolls(buildObservation(), buildObservation({ end: 500 }))).toEqual([]);
 });
 
 test('a topic recreated between two polls produces a deletion and a creation', () => {
-  expect(deriveEventsBetweenPolls(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
-    'topic.deleted',
-    'topic.created',
-  ]);
+  expect(
+    deriveEventsBetweenPolls(buildObservation(), buildObservation({ topicId: 'b' })).map(({ kind }) => kind),
+  ).toEqual(['topic.deleted', 'topic.created']);
 });
 
 test('a topic that the user temporarily may not describe is reported as neither deleted nor created', () => {
-  const hidden = { ...look(), topics: new Map(), hiddenTopics: new Set(['orders']) };
-  expect(deriveEventsBetweenPolls(look(), hidden)).toEqual([]);
-  expect(deriveEventsBetweenPolls(hidden, look())).toEqual([]);
+  const hidden = { ...buildObservation(), topics: new Map(), hiddenTopics: new Set(['orders']) };
+  expect(deriveEventsBetweenPolls(buildObservation(), hidden)).toEqual([]);
+  expect(deriveEventsBetweenPolls(hidden, buildObservation())).toEqual([]);
 });
 
 test('members joining and leaving produce events', () => {
-  expect(deriveEventsBetweenPolls(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
+  expect(
+    deriveEventsBetweenPolls(buildObservation({ members: ['m-1'] }), buildObservation({ members: ['m-2'] })),
+  ).toMatchObject([
     { kind: 'group.memberRemoved', memberId: 'm-1' },
     { kind: 'group.memberJoined', memberId: 'm-2', clientId: 'app' },
   ]);
-  expect(deriveEventsBetweenPolls(look({ members: ['m-1'] }), look()).at(-1)).toMatchObject({
+  expect(deriveEventsBetweenPolls(buildObservation({ members: ['m-1'] }), buildObservation()).at(-1)).toMatchObject({
     kind: 'group.empty',
     groupId: 'billing',
   });
@@ -97,14 +98,14 @@ test('members joining and leaving produce events', () => {
 
 test('the first poll reports every replica, and after new records only the leader is reported again', () => {
   const counted = new Map<number, number>();
-  const first = buildBrokerReports(null, look(), counted, 1000);
+  const first = buildBrokerReports(null, buildObservation(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([
     [1, 1],
     [2, 1],
     [3, 1],
   ]);
   expect(first.get(2)?.replicas[0]).toMatchObject({ role: 'follower', logEndOffset: null, sizeBytes: null });
-  const second = buildBrokerReports(look(), look({ end: 25 }), counted, 2000);
+  const second = buildBrokerReports(buildObservation(), buildObservation({ end: 25 }), counted, 2000);
   expect(
     [...second].map(([id, { replicas, topics, counters }]) => [
       id,

@@ -44,15 +44,15 @@ async function observed() {
   };
 }
 
-const still = { factor: 2, replicas: [1, 2], move: undefined };
+const notMoving = { factor: 2, replicas: [1, 2], move: undefined };
 const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
 
 test('a reassignment that starts during a poll is shown by the next poll', async () => {
   const { poll: look, move, keepMetadata } = await observed();
-  expect(await look()).toEqual(still);
+  expect(await look()).toEqual(notMoving);
   await keepMetadata();
   await move([1, 4]);
-  expect(await look()).toEqual(still);
+  expect(await look()).toEqual(notMoving);
   expect(await look()).toEqual(moving);
 });
 
@@ -64,7 +64,7 @@ test('a reassignment cancelled during a poll is not shown as a missing replica',
   await keepMetadata();
   await move(null);
   expect(await look()).toEqual(moving);
-  expect(await look()).toEqual(still);
+  expect(await look()).toEqual(notMoving);
 });
 
 test('a reassignment stays visible while the controller is unreachable', async () => {

@@ -24,8 +24,8 @@ export async function describeGroup(
   const group = response.groups[0];
   // DescribeGroups reports consumer (KIP-848), share and streams groups as dead or not found, so try their own APIs.
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
-    const modern = await describeNonClassicGroup(client, groupId);
-    if (modern !== null) return modern;
+    const nonClassic = await describeNonClassicGroup(client, groupId);
+    if (nonClassic !== null) return nonClassic;
   }
   requireGroupOk(group?.errorCode, group?.errorMessage);
   return {

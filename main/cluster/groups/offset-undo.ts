@@ -29,7 +29,7 @@ type OffsetUndoOptions = {
  * How long the UI still lists an offset change that cannot be undone, together with the reason. The time is measured
  * from the change.
  */
-const explainedForMs = 3_600_000;
+const blockedChangeShownMs = 3_600_000;
 
 export class OffsetUndo {
   readonly #options: OffsetUndoOptions;
@@ -104,7 +104,7 @@ export class OffsetUndo {
       .flatMap((change): OffsetChangeView[] => {
         const { offsets, problem } = this.#planUndo(change, committed, members);
         const { number, kind, wallMs } = change;
-        const isOld = this.#options.clock.wallMs() - wallMs > explainedForMs;
+        const isOld = this.#options.clock.wallMs() - wallMs > blockedChangeShownMs;
         if (offsets.length === 0 || (problem !== null && isOld)) return [];
         return [{ number, kind, wallMs, partitions: offsets.length, problem: problem?.message ?? null }];
       });

@@ -19,7 +19,7 @@ const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
   );
 
 /** Encodes a request and captures its frame as a broker would. */
-function keptRequest(api: Api, version: number, body: object): CapturedFrame {
+function captureRequest(api: Api, version: number, body: object): CapturedFrame {
   const { chunks } = encodeRequest(api, version, { correlationId: 5, clientId: 'shop' }, body);
   const frame = Buffer.concat(chunks).subarray(4);
   const reader = new WireReader(frame);
@@ -39,7 +39,7 @@ test.each([3, 9, 13])(
   (version) => {
     const partition = (index: number, records: Buffer) => ({ index, records });
     const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
-    const frame = keptRequest(produceApi as Api, version, {
+    const frame = captureRequest(produceApi as Api, version, {
       acks: -1,
       timeoutMs: 1500,
       topicData: [
@@ -79,8 +79,8 @@ test('a decoded Fetch response shows record counts and error names', () => {
       },
     ],
   };
-  const answer = encodeResponse(fetchApi, 12, 5, body);
-  const frame = captureResponse(answer, findErrorsAndRecords(body).records);
+  const response = encodeResponse(fetchApi, 12, 5, body);
+  const frame = captureResponse(response, findErrorsAndRecords(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
   const { fields, endsEarly } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
@@ -112,7 +112,7 @@ test('a truncated frame is decoded as far as possible and marked endsEarly', () 
   const { fields, endsEarly } = decodeRequestTree(
     metadataApi as Api,
     9,
-    keptRequest(metadataApi as Api, 9, { topics }),
+    captureRequest(metadataApi as Api, 9, { topics }),
     () => null,
   );
   expect(endsEarly).toBe(true);

@@ -34,8 +34,8 @@ export function readBatches(disk: Disk, path: string, position: number, limit: n
       if (typeof header === 'string') return { batches, nextPosition: null, problem: header };
       const size = header.sizeInBytes;
       checkedBytes += size;
-      const whole = checkedBytes <= checkedBytesMax ? new RecordBatch(readBytes(file, at, size)) : null;
-      batches.push(toBatchView(whole ?? header, at, whole === null ? null : whole.isValid));
+      const fullBatch = checkedBytes <= checkedBytesMax ? new RecordBatch(readBytes(file, at, size)) : null;
+      batches.push(toBatchView(fullBatch ?? header, at, fullBatch === null ? null : fullBatch.isValid));
       at += size;
     }
     return { batches, nextPosition: at < fileBytes ? at : null, problem: null };

@@ -6,7 +6,7 @@ import { previewCompaction } from './compaction-preview.ts';
 import { PartitionFiles } from './partition-files.ts';
 import { SegmentInspector } from './segment-inspector.ts';
 
-const place = { topic: 'orders', partition: 0, brokerId: 1, baseOffset: 0 };
+const location = { topic: 'orders', partition: 0, brokerId: 1, baseOffset: 0 };
 
 function batchOf(baseOffset: number, values: readonly string[], compression: CompressionType = 'none'): Buffer {
   return buildBatch(
@@ -47,7 +47,7 @@ function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspecto
 
 test('segments, epochs and checkpoints are read from the files', () => {
   const { inspector: inspect } = inspector();
-  expect(inspect.replica(place)).toMatchObject({
+  expect(inspect.replica(location)).toMatchObject({
     problem: null,
     segmentCount: 1,
     epochs: [
@@ -56,39 +56,39 @@ test('segments, epochs and checkpoints are read from the files', () => {
     ],
     checkpoints: { recoveryPoint: 2, logStartOffset: null },
   });
-  expect(inspect.segments(place).segments).toMatchObject([
+  expect(inspect.segments(location).segments).toMatchObject([
     { baseOffset: 0, indexEntries: 1, timeIndexEntries: 1, largestTimestamp: 1_700_000_000_002, isActive: true },
   ]);
 });
 
 test('an offset is found by an index lookup followed by a batch scan', () => {
   const { inspector: inspect, second } = inspector();
-  expect(inspect.find(place, 4)).toMatchObject({ entryIndex: 0, batchesScanned: 1, position: second });
-  expect(inspect.find(place, 1)).toMatchObject({ entry: null, batchesScanned: 1, position: 0 });
-  expect(inspect.find(place, 5)).toMatchObject({ position: null });
+  expect(inspect.find(location, 4)).toMatchObject({ entryIndex: 0, batchesScanned: 1, position: second });
+  expect(inspect.find(location, 1)).toMatchObject({ entry: null, batchesScanned: 1, position: 0 });
+  expect(inspect.find(location, 5)).toMatchObject({ position: null });
 });
 
 test('batches are listed with their CRC status, and trailing garbage is reported', () => {
   const { inspector: inspect, second } = inspector(Buffer.from('torn'));
-  const page = inspect.batches(place, 0, 10);
+  const page = inspect.batches(location, 0, 10);
   expect(page.batches.map(({ position, crcHolds }) => [position, crcHolds])).toEqual([
     [0, true],
     [second, true],
   ]);
   expect(page.problem).toContain('4 bytes');
-  expect(inspect.batches(place, 1, 10).problem).toContain('no batch begins at 1');
+  expect(inspect.batches(location, 1, 10).problem).toContain('no batch begins at 1');
 });
 
 test('the decoded fields cover every byte of a batch and its records, with and without compression', async () => {
   const { inspector: inspect, second } = inspector();
   for (const position of [0, second]) {
-    const { fields, list, records, bytes, batch } = await inspect.batch({ ...place, position });
+    const { fields, list, records, bytes, batch } = await inspect.batch({ ...location, position });
     expect(fields.map((field) => field.from).slice(1)).toEqual(fields.map((field) => field.to).slice(0, -1));
     expect(fields.at(-1)?.to).toBe(batch.bytes);
     const area = Buffer.from(records ?? bytes, 'base64');
     expect(list.at(-1)?.to).toBe(area.length);
     for (const record of list) {
-      const { fields: parts } = await inspect.record({ ...place, position }, record.index);
+      const { fields: parts } = await inspect.record({ ...location, position }, record.index);
       expect(parts[0]?.from).toBe(record.from);
       expect(parts.at(-1)?.to).toBe(record.to);
       expect(parts.find((part) => part.name === 'value')?.value).toBe(record.value);
@@ -98,7 +98,7 @@ test('the decoded fields cover every byte of a batch and its records, with and w
 
 test('a topic name with path traversal is rejected', () => {
   const { inspector: inspect } = inspector();
-  expect(() => inspect.segments({ ...place, topic: '../node-2/orders' })).toThrow('is not a valid topic name');
+  expect(() => inspect.segments({ ...location, topic: '../node-2/orders' })).toThrow('is not a valid topic name');
 });
 
 test('the compaction preview keeps the last record per key, and shows which offset supersedes each older one', async () => {
@@ -122,7 +122,7 @@ test('the compaction preview keeps the last record per key, and shows which offs
   // The active segment is never cleaned, and its records do not supersede older ones yet.
   disk.writeFileAtomic(`${directory}/00000000000000000006.log`, put(6, ['a']));
   disk.writeFileAtomic('/node-1/cleaner-offset-checkpoint', Buffer.from('0\n1\norders 0 4\n'));
-  const preview = await new SegmentInspector(disk, (id) => [`/node-${id}`]).compaction(place);
+  const preview = await new SegmentInspector(disk, (id) => [`/node-${id}`]).compaction(location);
   expect(preview).toMatchObject({
     cleanedTo: 4,
     activeBaseOffset: 6,
@@ -159,7 +159,7 @@ test('the compaction preview drops aborted records, and they do not supersede ea
   const aborted = Buffer.alloc(34);
   [9n, 2n, 4n, 5n].forEach((value, index) => aborted.writeBigInt64BE(value, 2 + 8 * index));
   disk.writeFileAtomic(`${directory}/00000000000000000004.txnindex`, aborted);
-  const preview = await new SegmentInspector(disk, () => ['/node-1']).compaction(place);
+  const preview = await new SegmentInspector(disk, () => ['/node-1']).compaction(location);
   expect(preview).toMatchObject({ records: 4, stay: 1, superseded: 1, aborted: 2 });
   expect(preview.sample.map(({ fate }) => fate)).toEqual(['superseded', 'stays', 'aborted', 'aborted']);
 });
@@ -187,9 +187,9 @@ test('topics that differ only in case are kept apart on a case-insensitive disk'
   const { disk } = world.runtimeFor(1);
   const inspect = new SegmentInspector(disk, () => ['/node-1']);
   disk.makeDirectory('/node-1/Orders-0');
-  expect(() => inspect.segments(place)).toThrow('broker 1 has no directory for orders-0');
+  expect(() => inspect.segments(location)).toThrow('broker 1 has no directory for orders-0');
   disk.makeDirectory('/node-1/orders-00');
   disk.writeFileAtomic('/node-1/orders-00/00000000000000000000.log', batchOf(0, ['a']));
-  expect(inspect.replica(place)).toMatchObject({ directory: '/node-1/orders-00', segmentCount: 1 });
-  expect(inspect.replica({ ...place, topic: 'Orders' })).toMatchObject({ segmentCount: 0 });
+  expect(inspect.replica(location)).toMatchObject({ directory: '/node-1/orders-00', segmentCount: 1 });
+  expect(inspect.replica({ ...location, topic: 'Orders' })).toMatchObject({ segmentCount: 0 });
 });

@@ -1,7 +1,7 @@
 // Derives a consumer group's status, such as caught up or stalled, from successive observations of its offsets. Pure:
 // the caller passes the time.
 
-import { isLagMissing, groupReadOffset } from '../../contract/lag-views.ts';
+import { hasUnknownLag, groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 
@@ -112,7 +112,7 @@ export class GroupStatusTracker {
     });
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
     const status = this.#status(nowMs, hasUnreadRecord);
-    const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing) && !group.uncommittedPartitions;
+    const isComplete = this.#pointsKey !== '' && !partitions.some(hasUnknownLag) && !group.uncommittedPartitions;
     // Do not report "caught up" if records were deleted before the group read them. Otherwise a stuck consumer would
     // look like one that has read everything.
     const hasMissedRecords = partitions.some(({ deletedUnread = 0 }) => deletedUnread > 0);

@@ -1,7 +1,7 @@
 // Computes a group's lag in time, which is the age of its oldest unread record, and the time left until retention
 // deletes that record. Pure.
 
-import { isLagMissing, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
+import { hasUnknownLag, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { TopicRetention } from './topic-retention.ts';
 import type { UnreadRecordLookupResult } from './unread-records.ts';
@@ -33,7 +33,7 @@ export function buildLagTimes(group: GroupView, sources: Sources): GroupLagTimes
 function partitionTimes(view: GroupPartitionView, { unreadOf, retentions, wallMs }: Sources): PartitionLagTimes {
   const { topic, partition } = view;
   const base = { topic, partition, oldestUnread: null, timeBehindMs: null, expiresInMs: null, hasSizeLimit: false };
-  if (isLagMissing(view)) return { ...base, problem: 'the lag is unknown' };
+  if (hasUnknownLag(view)) return { ...base, problem: 'the lag is unknown' };
   const unread = unreadOf(view);
   if ((view.lag ?? 0) === 0 || unread?.kind === 'none') {
     return { ...base, timeBehindMs: 0, expiresInMs: 'never', problem: null };

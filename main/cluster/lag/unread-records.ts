@@ -10,7 +10,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { nextOffsetOf, type FetchedRecords } from '../messages/fetched-records.ts';
+import { offsetAfterLastBatch, type FetchedRecords } from '../messages/fetched-records.ts';
 import { fetchWithTransactions, type FetchOutcome } from '../messages/leader-fetch.ts';
 import { trackTransactions } from '../messages/transactions.ts';
 
@@ -167,7 +167,7 @@ function nextStep(outcome: FetchOutcome, offset: number): UnreadRecordLookupResu
   } catch (error) {
     return failure(`the record cannot be read: ${errorMessage(error)}`, true);
   }
-  const next = Math.max(offset, nextOffsetOf(fetched.records));
+  const next = Math.max(offset, offsetAfterLastBatch(fetched.records));
   return next >= (fetched.bounds?.endOffset ?? Infinity) ? { kind: 'none', untilOffset: next } : next;
 }
 

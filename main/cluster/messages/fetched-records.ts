@@ -39,7 +39,7 @@ export function sliceCompleteBatches({ records }: Pick<PartitionResponse, 'recor
 }
 
 /** Returns the offset after the last batch, or −1 if there is no batch. */
-export function nextOffsetOf(records: Buffer): number {
+export function offsetAfterLastBatch(records: Buffer): number {
   let nextOffset = -1;
   for (const batch of iterateBatches(records)) nextOffset = batch.nextOffset;
   return nextOffset;

@@ -284,14 +284,14 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   await deleteBefore(100);
   await limitRate(20_000);
   const input = { ...page, heldKeyIds: [], keysMax: 1000 };
-  let obstacles = noReadWarnings;
+  let warnings = noReadWarnings;
   for (let offset = 0; offset < 600;) {
     const step = await settle(handlers['messages.latest']({ ...input, positions: [{ partition: 0, offset }] }));
-    obstacles = addReadWarnings(obstacles, step);
+    warnings = addReadWarnings(warnings, step);
     offset = step.positions[0]?.offset ?? Infinity;
   }
-  expect(obstacles.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);
-  expect(obstacles.throttledMs).toBeGreaterThan(0);
+  expect(warnings.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);
+  expect(warnings.throttledMs).toBeGreaterThan(0);
 });
 
 test('a seek by timestamp reports a partition whose leader fails, instead of starting at that partition’s log end', async () => {

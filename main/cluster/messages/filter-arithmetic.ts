@@ -9,7 +9,7 @@ import {
   nanosecondsToMilliseconds,
   EpochMilliseconds,
   isTimeValue,
-  millisecondsOf,
+  timeValueToMilliseconds,
   toTimePoint,
   quoteForMessage,
 } from './filter-time-values.ts';
@@ -50,7 +50,7 @@ const isPoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(v
 
 /** Converts an operand of time arithmetic to milliseconds. */
 function millisecondsOperand(value: unknown): Numeric {
-  if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value);
+  if (value instanceof TimeValue || value instanceof DurationValue) return timeValueToMilliseconds(value);
   if (value instanceof EpochMilliseconds) return parseExactNumber(value.text);
   if (typeof value !== 'string' || !Number.isNaN(Number(value))) return numericOf(value);
   const point = toTimePoint(value);

@@ -77,7 +77,7 @@ export function parseTimePoint(text: string): TimePoint | null {
  * Converts epoch milliseconds, given as decimal text that may have a fraction, to a TimePoint. Returns null if the text
  * is not a number.
  */
-export function timePointOfMs(epochMs: string): TimePoint | null {
+export function timePointFromEpochMs(epochMs: string): TimePoint | null {
   const decimal = parseDecimal(epochMs);
   return (
     decimal && { kind: 'instant', nanoseconds: (decimal.unscaled * perMillisecond) / 10n ** BigInt(decimal.scale) }

@@ -11,7 +11,7 @@ import {
   type TimeLiteral,
   type TimePoint,
   parseTimePoint,
-  timePointOfMs,
+  timePointFromEpochMs,
 } from './filter-moments.ts';
 
 /** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
@@ -94,13 +94,13 @@ function nanosecondsOf(duration: string): bigint {
 
 /** Converts a time value or an ISO 8601 string to a TimePoint. Returns null for other values. */
 export function toTimePoint(value: unknown): TimePoint | null {
-  if (value instanceof EpochMilliseconds) return timePointOfMs(value.text);
+  if (value instanceof EpochMilliseconds) return timePointFromEpochMs(value.text);
   if (value instanceof TimeValue) return parseTimePoint(value.text);
   return typeof value === 'string' ? parseTimePoint(value) : null;
 }
 
 /** Converts a duration to milliseconds, or an instant to epoch milliseconds. Throws for a time without a zone. */
-export function millisecondsOf(value: TimeValue | DurationValue): JsonNumber {
+export function timeValueToMilliseconds(value: TimeValue | DurationValue): JsonNumber {
   if (value instanceof DurationValue) return nanosecondsToMilliseconds(nanosecondsOf(value.text));
   const point = toTimePoint(value);
   if (point?.kind !== 'instant') throw new Error(withoutZone);

@@ -5,7 +5,7 @@ import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
 import { DecimalValue, DurationValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { DateLiteral, millisecondsOf, quoteForMessage, compareAsTimes } from './filter-time-values.ts';
+import { DateLiteral, timeValueToMilliseconds, quoteForMessage, compareAsTimes } from './filter-time-values.ts';
 
 export const comparisonOperators: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': areValuesEqual,
@@ -78,7 +78,7 @@ function difference(a: unknown, b: unknown): number | null {
 }
 
 function digitsOf(value: unknown): string {
-  if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value).text;
+  if (value instanceof TimeValue || value instanceof DurationValue) return timeValueToMilliseconds(value).text;
   return typeof value === 'boolean' ? String(Number(value)) : textOf(value);
 }
 

@@ -20,7 +20,11 @@ export async function importRecords(
   producer: MessageProducer,
   partitions: readonly number[],
 ): Promise<MessageOutputs['messages.import']> {
-  const results = await producer.many({ topic, acks: -1, compression: 'auto' }, unpacked(records), partitions);
+  const results = await producer.many(
+    { topic, acks: -1, compression: 'auto' },
+    unpackImportedRecords(records),
+    partitions,
+  );
   return summarizeImport(results, firstTold);
 }
 
@@ -52,7 +56,7 @@ function commonError(results: readonly ProducedRecord[]): MessageOutputs['messag
   return isSame ? { code: first.code, message: first.message } : null;
 }
 
-function unpacked(records: string): readonly PackedRecord[] {
+function unpackImportedRecords(records: string): readonly PackedRecord[] {
   try {
     return unpackRecords(Buffer.from(records, 'base64'));
   } catch (error) {

@@ -10,10 +10,10 @@ import { transactionCoordinatorRecords } from '../../wire/protocol/messages/tran
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 
-type Readable = { readonly key: string | null; readonly value: string | null };
+type DecodedInternalRecord = { readonly key: string | null; readonly value: string | null };
 
 /** Returns null for a record of any other topic, and for a record that matches no known schema. */
-export function decodeInternalRecord(topic: string, record: StoredRecord): Readable | null {
+export function decodeInternalRecord(topic: string, record: StoredRecord): DecodedInternalRecord | null {
   const family =
     topic === '__consumer_offsets'
       ? groupCoordinatorRecords

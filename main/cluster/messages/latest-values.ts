@@ -31,7 +31,7 @@ export async function readLatestValues(
   reader: MessageReader,
   search: MessageSearch,
 ): Promise<MessageOutputs['messages.latest']> {
-  const { stretch, lastRecords, scanned } = await findLastRecords(input, reader);
+  const { stretch: firstPass, lastRecords, scanned } = await findLastRecords(input, reader);
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
@@ -48,20 +48,20 @@ export async function readLatestValues(
       ...input,
       ...fixedInput,
       positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
-      until: [...stretch.positions],
+      until: [...firstPass.positions],
       // Request one more record than the key limit allows, to detect whether the limit cuts off any results.
       limit: Math.min(messagesLimitMax, remainingKeys + 1),
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
   );
-  const gaps = [...stretch.gaps, ...found.gaps];
+  const gaps = [...firstPass.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
   // The filtering pass may have stopped before the end of the range. Return the positions at which it stopped, so that
   // the next request reads the remaining records. If it stopped at the key limit, skip the rest of the range instead.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
-    [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
+    [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
   );
   const passed = scanned.filter(({ partition, offset }) => offset < (reached.get(partition) ?? 0));
   return {
@@ -72,8 +72,8 @@ export async function readLatestValues(
     superseded,
     isLimited,
     positions: [...reached].map(([partition, offset]) => ({ partition, offset })),
-    bounds: stretch.bounds,
-    problems: [...new Map([...stretch.problems, ...found.problems].map((each) => [each.partition, each])).values()],
+    bounds: firstPass.bounds,
+    problems: [...new Map([...firstPass.problems, ...found.problems].map((each) => [each.partition, each])).values()],
     scanned: passed.length,
     keyless: passed.filter(({ hasKey }) => !hasKey).length,
     failed: found.failed,
@@ -81,7 +81,7 @@ export async function readLatestValues(
     undecoded: found.undecoded,
     // Omit gaps beyond the returned positions, because the next request will report them.
     gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),
-    throttledMs: Math.max(stretch.throttledMs, found.throttledMs),
+    throttledMs: Math.max(firstPass.throttledMs, found.throttledMs),
   };
 }
 
@@ -92,7 +92,7 @@ export async function readLatestValues(
 async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
   const lastRecords = new Map<string, LastRecord>();
   const scanned: (PartitionOffset & { readonly hasKey: boolean })[] = [];
-  const stretch = await reader.read(
+  const firstPass = await reader.read(
     { ...fixedInput, topic, positions, until: [], limit: 1, scanMax, previewBytes: 0 },
     {
       isFiltering: true,
@@ -105,7 +105,7 @@ async function findLastRecords({ topic, positions, scanMax }: Input, reader: Mes
       },
     },
   );
-  return { stretch, lastRecords, scanned };
+  return { stretch: firstPass, lastRecords, scanned };
 }
 
 /** Identifies a key by its partition and bytes, as compaction does. */

@@ -9,7 +9,7 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
 import { topicIdAndSendOptions } from '../client/topic-address.ts';
-import { type FetchedRecords, nextOffsetOf, sliceCompleteBatches } from './fetched-records.ts';
+import { type FetchedRecords, offsetAfterLastBatch, sliceCompleteBatches } from './fetched-records.ts';
 
 export type IsolationLevel = 'read_uncommitted' | 'read_committed';
 type FetchedRange = { readonly partition: number; readonly offset: number; readonly maxBytes: number };
@@ -152,7 +152,7 @@ export async function fetchWithTransactions(
     // Drop the batches that the read_committed fetch did not reach, unless it reached the last stable offset. Its list
     // of aborted transactions does not cover them, so aborted batches would look committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
-    const coveredUntil = Math.max(offset, nextOffsetOf(second.fetched.records));
+    const coveredUntil = Math.max(offset, offsetAfterLastBatch(second.fetched.records));
     const records = sliceCompleteBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);
     return { ...outcome, fetched: { ...outcome.fetched, records, abortedTransactions, lastStableOffset } };
   });

@@ -68,8 +68,8 @@ test('the branch name of an Avro union is found by a text search, and is not nee
   const value = { id: 'schema:event', schema };
   const decoders = new RecordDecoder('orders', { key: { id: 'auto', schema: null }, value });
   const cancelled = record(Buffer.from([2, 14]));
-  const answers = ['Cancelled', '{"id":7}', 'Placed'].map((wanted) =>
+  const verdicts = ['Cancelled', '{"id":7}', 'Placed'].map((wanted) =>
     verdictOf(wanted, 'value.id == 7', decoders)(cancelled),
   );
-  expect(answers).toEqual(['yes', 'yes', 'no']);
+  expect(verdicts).toEqual(['yes', 'yes', 'no']);
 });

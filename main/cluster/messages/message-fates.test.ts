@@ -77,10 +77,10 @@ test('records are reported as definitely not written when the leader refuses con
     message: expect.stringContaining('nothing was written') as string,
   };
   const startedMs = world.nowMs;
-  const answer = await world.settle(
+  const importResult = await world.settle(
     Promise.resolve(messages['messages.import']({ topic, records: packed('a', 'b'), firstTold: 1 })),
   );
-  expect(answer).toMatchObject({ written: 0, refused: 2, unconfirmed: 0, refusal: notWritten });
+  expect(importResult).toMatchObject({ written: 0, refused: 2, unconfirmed: 0, refusal: notWritten });
   expect(world.nowMs - startedMs).toBeLessThan(15_000);
   for (const acks of [-1, 1, 0] as const) {
     await expect(world.settle(Promise.resolve(messages['messages.produce']({ ...one, acks })))).rejects.toMatchObject({
@@ -116,10 +116,12 @@ test('a copy reports records with an unreachable leader as unreadable, not as de
   };
   leaderPort.isClosed = true;
   client.setUnresponsive(leader, true);
-  const away = { code: 'LEADER_NOT_AVAILABLE' };
-  expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({ results: [away] });
+  const leaderUnavailable = { code: 'LEADER_NOT_AVAILABLE' };
+  expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({
+    results: [leaderUnavailable],
+  });
   const read = messages['messages.one']({ topic, partition: 0, offset: 0 });
-  await expect(world.settle(Promise.resolve(read))).rejects.toMatchObject(away);
+  await expect(world.settle(Promise.resolve(read))).rejects.toMatchObject(leaderUnavailable);
   leaderPort.isClosed = false;
   client.setUnresponsive(leader, false);
   expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({

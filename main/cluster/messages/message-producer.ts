@@ -74,7 +74,7 @@ type ProduceAttempt =
 export class MessageProducer {
   readonly #client: ClusterClient;
   readonly #runtime: Runtime;
-  readonly #identities: ProducerIdentityPool;
+  readonly #producerIdPool: ProducerIdentityPool;
   /**
    * The codec that `auto` compression uses. It changes to `none` once the cluster has rejected a batch with lz4 and
    * accepted the same batch uncompressed.
@@ -83,7 +83,7 @@ export class MessageProducer {
 
   constructor(client: ClusterClient, runtime: Runtime) {
     this.#client = client;
-    this.#identities = new ProducerIdentityPool(client);
+    this.#producerIdPool = new ProducerIdentityPool(client);
     this.#runtime = runtime;
   }
 
@@ -127,14 +127,14 @@ export class MessageProducer {
       byPartition.set(partition, own);
       own.push({ index, record });
     }
-    const identity = produceOptions.acks === -1 ? await this.#identities.take() : null;
+    const identity = produceOptions.acks === -1 ? await this.#producerIdPool.take() : null;
     await Promise.all(
       [...byPartition].map(async ([partition, own]) => {
         for (const batch of batchesOf(own))
           await this.#sendBatch({ ...produceOptions, partition, identity }, batch, results);
       }),
     );
-    if (identity !== null) this.#identities.release(identity);
+    if (identity !== null) this.#producerIdPool.release(identity);
     return results;
   }
 

@@ -7,7 +7,7 @@ import {
   type MessageOutputs,
   type MessageView,
   type RawMessageView,
-  wholeRecordBytes,
+  untruncatedPreviewBytes,
 } from '../../contract/endpoints/messages.ts';
 import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
@@ -16,10 +16,10 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher } from './match.ts';
 import type { MessageReader, MessageReadOptions, RecordSelector } from './message-reader.ts';
 import { buildMessageView } from './message-view.ts';
-import { undecodedControlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
 import { formatRecordLines } from './record-lines.ts';
-import { SchemaCache, type SchemaSource } from './schema-cache.ts';
+import { SchemaCache, type SchemaRegistryProvider } from './schema-cache.ts';
 import type { PartitionBatches, MatchVerdictsByPartition } from './verdicts.ts';
 
 type Query = Pick<
@@ -35,7 +35,7 @@ export class MessageSearch {
   readonly #matcher: RecordMatcher;
   readonly #schemas: SchemaCache;
 
-  constructor(reader: MessageReader, clock: Clock, registry: SchemaSource) {
+  constructor(reader: MessageReader, clock: Clock, registry: SchemaRegistryProvider) {
     this.#reader = reader;
     this.#matcher = new RecordMatcher(clock);
     this.#schemas = new SchemaCache(registry, clock);
@@ -79,7 +79,7 @@ export class MessageSearch {
    * expression is invalid.
    */
   async lines(input: InputOf<'messages.lines'>): Promise<MessageOutputs['messages.lines']> {
-    const query = { ...input, text: '', previewBytes: wholeRecordBytes };
+    const query = { ...input, text: '', previewBytes: untruncatedPreviewBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
@@ -116,7 +116,7 @@ export class MessageSearch {
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
   ) {
-    const query = { ...input, text: '', previewBytes: wholeRecordBytes };
+    const query = { ...input, text: '', previewBytes: untruncatedPreviewBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
@@ -128,7 +128,7 @@ export class MessageSearch {
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   decoderFor(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
-    const query = { topic, text: '', expression: '', previewBytes: wholeRecordBytes };
+    const query = { topic, text: '', expression: '', previewBytes: untruncatedPreviewBytes };
     return new Search(query, this.#matcher, this.#schemas).decoderFor(records);
   }
 
@@ -230,7 +230,7 @@ class Search implements RecordSelector {
   /** Adds the decoded key and value to collected messages. Control records have neither. */
   async decoded(views: readonly RawMessageView[]): Promise<readonly MessageView[]> {
     await this.#decodePending();
-    return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? undecodedControlRecordParts }));
+    return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? emptyDecodedKeyAndValue }));
   }
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */

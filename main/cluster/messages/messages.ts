@@ -22,7 +22,7 @@ import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
 import { MessageSearch } from './message-search.ts';
 import { findNewestRecordPositions } from './newest-positions.ts';
-import type { SchemaSource } from './schema-cache.ts';
+import type { SchemaRegistryProvider } from './schema-cache.ts';
 
 const earliestTimestamp = -2;
 const latestTimestamp = -1;
@@ -35,7 +35,7 @@ export class Messages {
   readonly #producer: MessageProducer;
   #generated: Promise<GeneratedMessages> | null = null;
 
-  constructor(client: ClusterClient, runtime: Runtime, registry: SchemaSource = () => null) {
+  constructor(client: ClusterClient, runtime: Runtime, registry: SchemaRegistryProvider = () => null) {
     this.#client = client;
     this.#clock = runtime.clock;
     this.#producer = new MessageProducer(client, runtime);

@@ -30,7 +30,7 @@ export type SchemaLookupResults = { readonly known: Map<SchemaReference, SchemaL
 export type SchemaTable = Readonly<Record<RecordPart, SchemaLookupResults>>;
 export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
 
-export const undecodedControlRecordParts: MessageView['decoded'] = {
+export const emptyDecodedKeyAndValue: MessageView['decoded'] = {
   key: null,
   value: null,
   failure: null,

@@ -40,11 +40,11 @@ export type FetchState = {
 
 /** The time after which a read gives up on a throttled or slow broker. The page waits 30 s for a response. */
 export const stalledReadTimeoutMs = 18_000;
-const spareBytesPerRun = 1_048_576;
+const spareBytesPerRead = 1_048_576;
 const remoteWaitMs = { first: 1000, max: 8000 };
 
 export function createFetchState(range: Pick<FetchState, 'topic' | 'isolation' | 'positions' | 'until'>): FetchState {
-  return { ...range, spareBytes: spareBytesPerRun, starved: new Set(), remoteWaitMs: 0 };
+  return { ...range, spareBytes: spareBytesPerRead, starved: new Set(), remoteWaitMs: 0 };
 }
 
 export class RecordFetcher {
@@ -74,7 +74,7 @@ export class RecordFetcher {
     let keptRecords = 0;
     for (const partition of partitions) {
       const position = run.positions.get(partition) ?? 0;
-      const fetched = this.#leftovers.take(this.#logOf(run, partition), position);
+      const fetched = this.#leftovers.take(this.#cacheKeyOf(run, partition), position);
       if (fetched === null) {
         missing.push(partition);
         continue;
@@ -91,14 +91,14 @@ export class RecordFetcher {
   keep(run: FetchState, fetched: FetchedRecords): void {
     const position = run.positions.get(fetched.partition) ?? 0;
     if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
-    this.#leftovers.keep(this.#logOf(run, fetched.partition), position, fetched);
+    this.#leftovers.keep(this.#cacheKeyOf(run, fetched.partition), position, fetched);
   }
 
   /**
    * Returns the key under which a partition's batches are cached. It includes the leader epoch, because a new leader
    * may have truncated the log.
    */
-  #logOf({ topic, isolation }: FetchState, partition: number): string {
+  #cacheKeyOf({ topic, isolation }: FetchState, partition: number): string {
     const leaderEpoch = this.#client.leaderEpochOf(topic, partition);
     return `${topic} ${this.#client.topic(topic)?.topicId} ${partition} ${leaderEpoch} ${isolation}`;
   }

@@ -7,7 +7,7 @@ import { noRegistrySchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
-const question = {
+const matchRequest = {
   topic: 'orders',
   text: 'a',
   expression: '',
@@ -23,6 +23,6 @@ test.each([
   ['from the sources', null],
   ['whose program for it does not start', '/nowhere/judge.cjs'],
 ])('matching falls back to the main thread in an installation %s', async (_, script) => {
-  const judge = new RecordMatcher(nodeClock(), script);
-  for (const _again of [1, 2]) expect(await judge.match(question)).toMatchObject({ verdicts });
+  const matcher = new RecordMatcher(nodeClock(), script);
+  for (const _again of [1, 2]) expect(await matcher.match(matchRequest)).toMatchObject({ verdicts });
 });

@@ -4,7 +4,7 @@
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';
 import type { LineFormat } from '../../contract/endpoints/messages.ts';
-import { wholeRecordBytes } from '../../contract/endpoints/messages.ts';
+import { untruncatedPreviewBytes } from '../../contract/endpoints/messages.ts';
 import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
 import { formatRecordAsJson } from '../../serde/records/record-text.ts';
 import type { CollectedRecord } from './message-reader.ts';
@@ -40,7 +40,7 @@ export function formatRecordLines(
     // Skip the decoders if the record is plain text. The `values` format does not print the key, so only the value is
     // checked.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
-    const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
+    const decoded = isPlain ? null : decoder.view(stored, untruncatedPreviewBytes, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
     if (typeof failure === 'string') {
       undecoded = mergeUndecodedCounts(undecoded, [{ reason: failure, count: 1 }]);

@@ -15,7 +15,7 @@ import {
 } from './record-decoder.ts';
 
 /** Returns the cluster's registry, or null while it has none. */
-export type SchemaSource = () => Pick<EndpointHandlers, 'schemas.resolve'> | null;
+export type SchemaRegistryProvider = () => Pick<EndpointHandlers, 'schemas.resolve'> | null;
 
 type Entry = {
   readonly subject: string;
@@ -48,13 +48,13 @@ const tooManyUnknown: SchemaLookup = {
 };
 
 export class SchemaCache {
-  readonly #source: SchemaSource;
+  readonly #source: SchemaRegistryProvider;
   readonly #clock: Clock;
   /** The cached lookups in insertion order. The oldest entry is evicted first. */
   readonly #entries = new Map<string, Entry>();
   #characters = 0;
 
-  constructor(source: SchemaSource, clock: Clock) {
+  constructor(source: SchemaRegistryProvider, clock: Clock) {
     this.#source = source;
     this.#clock = clock;
   }

@@ -11,7 +11,7 @@ const records = Buffer.from(
     ['a', 'b', 'a', 'a'].map((text) => ({ key: null, value: Buffer.from(text), timestamp: 1 })),
   ),
 );
-const question: MatchRequest = {
+const matchRequest: MatchRequest = {
   id: 1,
   topic: 'orders',
   text: '',
@@ -26,10 +26,13 @@ const question: MatchRequest = {
   ],
 };
 const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
-  Array.from((await matchRecords({ ...question, ...changes }, nowMs)).verdicts.values(), ({ endOffset, outcomes }) => ({
-    endOffset,
-    matches: [...outcomes.keys()],
-  }));
+  Array.from(
+    (await matchRecords({ ...matchRequest, ...changes }, nowMs)).verdicts.values(),
+    ({ endOffset, outcomes }) => ({
+      endOffset,
+      matches: [...outcomes.keys()],
+    }),
+  );
 
 test('every record from the start offset is examined until wantedMax records match', async () => {
   expect(await shown({})).toEqual([

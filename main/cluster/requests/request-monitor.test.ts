@@ -11,7 +11,7 @@ import { ClientTrafficTracker } from './client-traffic.ts';
 import { RequestMonitor, type RequestSubscriptions } from './request-monitor.ts';
 
 /** A manual clock whose timers fire only when the test advances it. */
-class HandClock implements Clock {
+class ManualClock implements Clock {
   #nowMs = 0;
   #due: { readonly atMs: number; readonly action: () => void }[] = [];
   wallMs = (): number => 1_000_000 + this.#nowMs;
@@ -36,7 +36,7 @@ class HandClock implements Clock {
 }
 
 function monitored() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const watches: [number, boolean][] = [];
   const seen = new Map<number, RequestView>();
   let last: RequestsPush | null = null;
@@ -250,8 +250,8 @@ test('the demo workload counts as a client, but Highwater’s own admin clients 
 
 test('the request rate is null before two samples exist', () => {
   const traffic = new ClientTrafficTracker();
-  const told = (atMs: number) => traffic.list(atMs, () => true).clients[0]?.requestsPerSecond;
+  const rateAt = (atMs: number) => traffic.list(atMs, () => true).clients[0]?.requestsPerSecond;
   traffic.note(1, connection('a'));
-  expect(told(0)).toBeNull();
-  expect(told(1_000)).toBe(0);
+  expect(rateAt(0)).toBeNull();
+  expect(rateAt(1_000)).toBe(0);
 });

@@ -6,12 +6,12 @@ const partsShownMax = 3;
 const listsOfTopics = ['topics', 'topicData'];
 const listsOfPartitions = ['partitions', 'partitionData', 'partitionIndexes'];
 /** Fields that name a request's group or transactional id. The first one present is used. */
-const owners = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
+const ownerFieldNames = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
 
 export function summarizeRequestTarget(fields: readonly MessageField[]): string {
   const topics = fields.find(({ name }) => listsOfTopics.includes(name));
   const parts = topics?.fields.flatMap(partsOf) ?? [];
-  const owner = owners.flatMap((name) => ownerOf(fields.find((field) => field.name === name)));
+  const owner = ownerFieldNames.flatMap((name) => ownerOf(fields.find((field) => field.name === name)));
   const resources = fields
     .filter(({ name }) => name === 'resources')
     .flatMap((list) => list.fields.map((each) => textOf(each.fields, ['resourceName'])));

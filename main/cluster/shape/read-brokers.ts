@@ -20,7 +20,7 @@ import { describeQuorum } from '../quorum/quorum-admin.ts';
 import type { ShapeGaps } from './shape-gaps.ts';
 
 /** The first version of DescribeCluster that can list fenced brokers. */
-const fencedFrom = 2;
+const fencedBrokersMinVersion = 2;
 const timeoutMs = 30_000;
 /**
  * A voter counts as caught up if it has reached the leader's log end within this time. The value is Kafka's default for
@@ -36,7 +36,7 @@ const leaderlessErrors: ReadonlySet<string> = new Set([
   'NOT_CONTROLLER',
 ]);
 
-export type BrokerWithoutLogs = Omit<ShapeBroker, 'logDirs'>;
+export type BrokerWithoutLogDirs = Omit<ShapeBroker, 'logDirs'>;
 export type ReplicaSize = { readonly topic: string; readonly partition: number; readonly sizeBytes: number };
 export type LogDirContents = { readonly dir: ShapeLogDir; readonly replicas: readonly ReplicaSize[] };
 
@@ -48,9 +48,9 @@ export async function readBrokers(
   client: ClusterClient,
   metadata: MetadataResponse,
   gaps: ShapeGaps,
-): Promise<readonly BrokerWithoutLogs[]> {
+): Promise<readonly BrokerWithoutLogDirs[]> {
   const live = await Promise.all(
-    metadata.brokers.map(async ({ nodeId: id, rack }): Promise<BrokerWithoutLogs> => {
+    metadata.brokers.map(async ({ nodeId: id, rack }): Promise<BrokerWithoutLogDirs> => {
       return { id, rack, isRackKnown: true, isFenced: false, ...(await readSettings(client, id, gaps)) };
     }),
   );
@@ -58,7 +58,9 @@ export async function readBrokers(
   // Ignore a failure of DescribeCluster. Brokers that are down are then still found in the replica lists, but their
   // racks are unknown.
   const described = await client
-    .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
+    .sendToAny(describeClusterApi, (version) =>
+      version < fencedBrokersMinVersion ? {} : { includeFencedBrokers: true },
+    )
     .catch(() => null);
   for (const { brokerId: id, rack, isFenced } of described?.brokers ?? []) {
     if (!brokers.has(id)) brokers.set(id, { id, rack, isRackKnown: true, isFenced, settings: null });

@@ -18,7 +18,7 @@ const timeoutMs = 30_000;
  * The first ListOffsets version that supports the max-timestamp query (KIP-734). Older versions would treat its special
  * value as an ordinary timestamp.
  */
-const maxTimestampFrom = 7;
+const maxTimestampMinVersion = 7;
 
 export type OffsetQuery = TopicPartition & { readonly timestamp: number };
 /** Keyed by `topic-partition`. The offset is −1 if no record is at or after the requested time. */
@@ -42,7 +42,7 @@ export async function readOffsets<Part extends string>(
       partitions: own.map(({ partition, timestamp }) => ({ partitionIndex: partition, timestamp })),
     }));
     const body = (version: number) => {
-      if (version < maxTimestampFrom && chunk.some(({ timestamp }) => timestamp === offsetSpec.maxTimestamp)) {
+      if (version < maxTimestampMinVersion && chunk.some(({ timestamp }) => timestamp === offsetSpec.maxTimestamp)) {
         throw new UnsupportedVersionError('this cluster does not report the largest timestamp of a partition');
       }
       return { replicaId: -1, isolationLevel, topics, timeoutMs };

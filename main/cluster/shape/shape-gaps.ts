@@ -17,7 +17,7 @@ export class ShapeGaps<Part extends string = ShapePart> {
 
   /** Returns true if the error code is NONE. Otherwise notes that `part` could not be read, and returns false. */
   accepts(part: Part, errorCode: number, ...subjects: readonly string[]): boolean {
-    if (errorCode !== ErrorCode.NONE) this.add(part, refusalText(errorName(errorCode)), subjects);
+    if (errorCode !== ErrorCode.NONE) this.add(part, describeErrorCode(errorName(errorCode)), subjects);
     return errorCode === ErrorCode.NONE;
   }
 
@@ -40,6 +40,6 @@ export class ShapeGaps<Part extends string = ShapePart> {
   }
 }
 
-export function refusalText(code: string): string {
+export function describeErrorCode(code: string): string {
   return isAuthorizationError(code) ? `this user lacks the permission (${code})` : code;
 }

@@ -4,7 +4,7 @@ import { ContractClient } from '../../contract/client.ts';
 import type { Bridge, HostMessage } from '../../contract/contract.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { ClusterError, refusalToClusterError } from '../cluster-error.ts';
+import { ClusterError, errorResponseToClusterError } from '../cluster-error.ts';
 import {
   controlProtocolVersion,
   readJsonLines,
@@ -24,7 +24,7 @@ export type ControlConnection = Bridge & {
 };
 
 /** The handshake timeout. A suspended supervisor still accepts connections, but never replies. */
-const helloTimeoutMs = 15_000;
+const handshakeTimeoutMs = 15_000;
 
 /**
  * Connects to a supervisor's control port. Throws ClusterError, as do the connection's requests. `dataDir` names the
@@ -47,9 +47,9 @@ export async function connectToControlServer(
   const client = new ContractClient((message) => {
     if (failure === null) writeJsonLine(connection, message);
     else if (message.type === 'request') throw failure;
-  }, refusalToClusterError);
-  const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () =>
-    fail(noResponseError(`no reply within ${helloTimeoutMs / 1000} s`, 'check whether its process is suspended')),
+  }, errorResponseToClusterError);
+  const deadline = clock.at(clock.monotonicMs() + handshakeTimeoutMs, () =>
+    fail(noResponseError(`no reply within ${handshakeTimeoutMs / 1000} s`, 'check whether its process is suspended')),
   );
   return new Promise((resolve, reject) => {
     let isOpen = false;
@@ -61,7 +61,7 @@ export async function connectToControlServer(
           deadline.cancel();
           const reply = value as ControlHandshakeResponse | null;
           if (reply?.protocol === undefined) return fail(olderVersionError(dataDir));
-          if (!reply.ok) return fail(refusalToClusterError(reply));
+          if (!reply.ok) return fail(errorResponseToClusterError(reply));
           isOpen = true;
           resolve({ request: client.request, subscribe: client.subscribe, closed, close: () => connection.destroy() });
         },

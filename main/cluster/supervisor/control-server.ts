@@ -16,8 +16,8 @@ import {
  * The size and time limits for a client that has not presented the token yet. Any account on this machine can connect
  * to the control port.
  */
-const helloBytesMax = 64 * 1024;
-const helloTimeoutMs = 5000;
+const handshakeBytesMax = 64 * 1024;
+const handshakeTimeoutMs = 5000;
 /** A subscriber that has stopped reading is disconnected once this many bytes are queued for it. */
 const unreadBytesMax = clientMessageBytesMax;
 
@@ -29,15 +29,15 @@ export async function startControlServer(
   const connections = new Set<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     connections.add(connection);
-    const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () => connection.destroy());
+    const deadline = clock.at(clock.monotonicMs() + handshakeTimeoutMs, () => connection.destroy());
     let session: HostSession | null = null;
     let hasHandshake = false;
     readJsonLines(connection, {
-      bytesMax: () => (session === null ? helloBytesMax : clientMessageBytesMax),
+      bytesMax: () => (session === null ? handshakeBytesMax : clientMessageBytesMax),
       onValue(value) {
         if (hasHandshake) return session?.receive(value);
         hasHandshake = true;
-        const refusal = checkHello(value as Partial<ControlHandshakeRequest> | null, token);
+        const refusal = checkHandshake(value as Partial<ControlHandshakeRequest> | null, token);
         writeJsonLine(connection, { protocol: controlProtocolVersion, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();
         deadline.cancel();
@@ -61,7 +61,7 @@ export async function startControlServer(
   };
 }
 
-function checkHello(hello: Partial<ControlHandshakeRequest> | null, token: string): ErrorResponse | null {
+function checkHandshake(hello: Partial<ControlHandshakeRequest> | null, token: string): ErrorResponse | null {
   if (!isToken(hello?.token, token)) return { code: 'REFUSED', message: 'wrong control token', advice: null };
   if (hello?.protocol === controlProtocolVersion) return null;
   const message = 'this cluster was started by a different version of Highwater';

@@ -53,14 +53,14 @@ test('a stopped cluster’s ports are not reused by clusters that start soon aft
 test('a restarted cluster reserves its stored ports, so that another cluster cannot take them', async () => {
   const { open, network } = machine();
   const first = open();
-  const places = await assignBrokerPorts({ network, free: first }, [1, 2, 3], 0, null);
+  const assignedBrokers = await assignBrokerPorts({ network, free: first }, [1, 2, 3], 0, null);
   await first.close();
-  const topology = { brokers: places } as unknown as Topology;
-  expect(await assignBrokerPorts({ network, free: open() }, [1, 2, 3], undefined, topology)).toEqual(places);
+  const topology = { brokers: assignedBrokers } as unknown as Topology;
+  expect(await assignBrokerPorts({ network, free: open() }, [1, 2, 3], undefined, topology)).toEqual(assignedBrokers);
   // The clock has not advanced, so the same port group would be tried first.
   const ofAnother = await assignBrokerPorts({ network, free: open() }, [1, 2, 3], 0, null);
-  const portsOf = (of: typeof places) => of.flatMap((each) => [each.port, each.controllerPort]);
-  expect(shared(portsOf(ofAnother), portsOf(places))).toEqual([]);
+  const portsOf = (of: typeof assignedBrokers) => of.flatMap((each) => [each.port, each.controllerPort]);
+  expect(shared(portsOf(ofAnother), portsOf(assignedBrokers))).toEqual([]);
 });
 
 test('all listeners of a cluster get distinct ports from one port group', async () => {

@@ -30,22 +30,22 @@ const stored: Topology = {
 };
 
 const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
-const surroundings = {
+const portSources = {
   network: { listen } as unknown as Network,
   free: { keep: () => Promise.resolve() } as unknown as FreePortAllocator,
 };
 
 test('brokers with explicit ids get consecutive ports, and an added broker gets the next one', async () => {
-  const brokers = await assignBrokerPorts(surroundings, [0, 1001, 7], 9092, null);
+  const brokers = await assignBrokerPorts(portSources, [0, 1001, 7], 9092, null);
   expect(brokers.map(({ id, port }) => `${id}:${port}`)).toEqual(['0:9092', '1001:9093', '7:9094']);
-  const added = await assignAddedBrokerPorts(surroundings, { ...stored, brokers }, null);
+  const added = await assignAddedBrokerPorts(portSources, { ...stored, brokers }, null);
   expect(added).toMatchObject({ id: 1002, port: 9095 });
 });
 
 test('changing the first port changes the ports of every listener, and omitting it keeps the stored ports', async () => {
   const placed = async (port: number | undefined) => {
-    const brokers = await assignBrokerPorts(surroundings, [1], port, stored);
-    return assignExternalPorts(surroundings, await assignSecuredPorts(surroundings, brokers, false), 'laptop', false);
+    const brokers = await assignBrokerPorts(portSources, [1], port, stored);
+    return assignExternalPorts(portSources, await assignSecuredPorts(portSources, brokers, false), 'laptop', false);
   };
   expect(await placed(undefined)).toEqual(stored.brokers);
   expect(await placed(21_000)).toEqual([
@@ -63,6 +63,6 @@ test('changing the first port changes the ports of every listener, and omitting 
 });
 
 test('non-voting brokers get distinct ports even if their ids lie between or far above the voters’ ids', async () => {
-  const brokers = await assignBrokerPorts(surroundings, [1, 2, 3, 4, 5, 1001], 9092, null, [2, 4, 1001]);
+  const brokers = await assignBrokerPorts(portSources, [1, 2, 3, 4, 5, 1001], 9092, null, [2, 4, 1001]);
   expect(brokers.map(({ port }) => port)).toEqual([9092, 9093, 9094, 9095, 9096, 9097]);
 });

@@ -16,7 +16,7 @@ type Child = {
 
 let world: SimulatedWorld;
 let children: Child[];
-let noted: JournalEntry['kind'][];
+let journalKinds: JournalEntry['kind'][];
 let forwarded: ForwardedBrokerReport['type'][];
 let failures: string[];
 let isStopping: boolean;
@@ -46,7 +46,7 @@ const processes: Pick<Processes, 'spawn'> = {
 
 beforeEach(() => {
   world = new SimulatedWorld({ seed: 1 });
-  [children, noted, forwarded, failures, isStopping] = [[], [], [], [], false];
+  [children, journalKinds, forwarded, failures, isStopping] = [[], [], [], [], false];
   broker = new SupervisedBroker({
     place: { id: 2, port: 9092, controllerPort: 9192, rack: null },
     clock: world.runtimeFor(1).clock,
@@ -55,7 +55,7 @@ beforeEach(() => {
     logFile: 'logs/broker-2.log',
     startTimeoutMs: 60_000,
     supervisor: {
-      note: ({ kind }) => void noted.push(kind),
+      note: ({ kind }) => void journalKinds.push(kind),
       changed: () => undefined,
       report: ({ type }) => void forwarded.push(type),
       gone: () => undefined,
@@ -111,7 +111,7 @@ test('an unexpected exit is a failure unless the cluster is stopping', () => {
   isStopping = true;
   next.exit({ code: 1, signal: null });
   expect(failures).toHaveLength(1);
-  expect(noted).toEqual(['process.started', 'process.exited', 'process.started', 'process.exited']);
+  expect(journalKinds).toEqual(['process.started', 'process.exited', 'process.started', 'process.exited']);
 });
 
 test('a broker that does not stop in time is killed, and the forced stop is reported', async () => {

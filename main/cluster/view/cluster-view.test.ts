@@ -218,8 +218,8 @@ test('while an external leader is unreachable, the last known lag is kept and th
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
   setProcess(1, 'unreachable');
-  const untold = { ...replica('leader', 0, 0), logEndOffset: null, highWatermark: null };
-  state.applyTelemetry(1, { ...telemetry({}), replicas: [untold] }, 3);
+  const unknownOffsets = { ...replica('leader', 0, 0), logEndOffset: null, highWatermark: null };
+  state.applyTelemetry(1, { ...telemetry({}), replicas: [unknownOffsets] }, 3);
   expect(state.view().partitions[0]).toMatchObject({ highWatermark: null, messagesInPerSecond: null });
   expect(state.view().brokers[0]).toMatchObject({ messagesInPerSecond: null, cpuShare: null, residentBytes: null });
   expect(state.view().groups[0]).toMatchObject({ totalLag: 6 });
@@ -267,14 +267,14 @@ test('metric updates for many partitions are rate-limited and sent together', ()
   }));
   const replicas = (logEndOffset: number) =>
     partitions.map(({ partition }) => ({ ...replica('leader', logEndOffset, 10), partition }));
-  const told = (): number =>
+  const takeMetricUpdateCount = (): number =>
     state.takeDelta()?.figures?.reduce((sum, each) => sum + each.partitions.length, 0) ?? Number.NaN;
   state.applyTelemetry(1, telemetry({ topics: [{ ...topic, partitions }], replicas: replicas(1) }), 3);
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ monotonicMs: 1_100, replicas: replicas(2) }), 3);
-  expect(told()).toBe(0);
+  expect(takeMetricUpdateCount()).toBe(0);
   state.applyTelemetry(1, telemetry({ monotonicMs: 1_600, replicas: replicas(3) }), 3);
-  expect(told()).toBe(count);
+  expect(takeMetricUpdateCount()).toBe(count);
 });
 
 test('a partition’s rate falls to zero when its leader’s reports stop including it', () => {

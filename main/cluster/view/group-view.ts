@@ -1,6 +1,6 @@
 // Builds a group's view: each partition's assigned member and lag. Pure.
 
-import { isLagMissing, sumKnownLag } from '../../contract/lag-views.ts';
+import { hasUnknownLag, sumKnownLag } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
@@ -71,7 +71,7 @@ export function buildGroupView(
     partitions,
     // The total lag is unknown if any partition's lag is unknown, because leaving that partition out would understate
     // it.
-    totalLag: partitions.some(isLagMissing) ? null : sumKnownLag({ partitions }),
+    totalLag: partitions.some(hasUnknownLag) ? null : sumKnownLag({ partitions }),
   };
 }
 

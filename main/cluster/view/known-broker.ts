@@ -18,7 +18,7 @@ type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
 export class KnownBroker {
   /** The last reported state of each replica, keyed by `topic-partition`. */
   readonly replicas = new Map<string, ObservedReplica>();
-  #facts: BrokerIdentity;
+  #identity: BrokerIdentity;
   #status: BrokerStatus;
   #registration: BrokerView['registration'] = null;
   #brokerEpoch: number | null = null;
@@ -28,12 +28,12 @@ export class KnownBroker {
   #rates = new CounterRates();
 
   constructor(facts: BrokerIdentity, status: BrokerStatus) {
-    this.#facts = facts;
+    this.#identity = facts;
     this.#status = status;
   }
 
   get facts(): BrokerIdentity {
-    return this.#facts;
+    return this.#identity;
   }
 
   /** The broker's last quorum report. Null if there is none or its process has exited. */
@@ -72,7 +72,7 @@ export class KnownBroker {
 
   setProcess(facts: BrokerIdentity, status: BrokerStatus): void {
     if (status.pid !== this.#status.pid) this.#rates = new CounterRates();
-    this.#facts = facts;
+    this.#identity = facts;
     this.#status = status;
     if (!this.isAlive) this.#quorum = null;
   }
@@ -105,7 +105,7 @@ export class KnownBroker {
     const rate = (name: string) => (this.isWorking ? this.#rates.perSecond(name) : idle);
     const cpuMs = rate('cpuMs');
     return {
-      ...this.#facts,
+      ...this.#identity,
       ...this.#status,
       registration: this.#registration,
       isController,

@@ -100,7 +100,7 @@ const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
 /** Pass this as `previewBytes` to get untruncated records. No Kafka record can be larger. */
-export const wholeRecordBytes = 0x7fff_ffff;
+export const untruncatedPreviewBytes = 0x7fff_ffff;
 /**
  * A read stops collecting records once its response has reached this size. The record that crosses the limit is
  * included.
@@ -153,7 +153,7 @@ export const messageInputs = {
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(untruncatedPreviewBytes)),
   }),
   /**
    * Like `messages.read`, but returns each record untruncated as one formatted line. A response can hold far more
@@ -189,7 +189,7 @@ export const messageInputs = {
     expression: v.string(),
     timeZone: v.optional(timeZone),
     decoders: v.optional(decoderChoices),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(untruncatedPreviewBytes)),
   }),
   /** Returns one untruncated record. */
   'messages.one': v.object({ topic, partition, offset, decoders: v.optional(decoderChoices) }),

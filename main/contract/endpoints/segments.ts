@@ -124,7 +124,7 @@ export type StoredRecordView = {
   readonly headerCount: number;
 };
 
-export type CompactionRecord = {
+export type CompactionPreviewRecord = {
   readonly offset: number;
   readonly timestamp: number;
   readonly key: string | null;
@@ -167,7 +167,7 @@ export type SegmentOutputs = {
     readonly withoutKey: number;
     /** Number of records in aborted transactions. The cleaner removes them, and they do not supersede older records. */
     readonly aborted: number;
-    readonly sample: readonly CompactionRecord[];
+    readonly sample: readonly CompactionPreviewRecord[];
   };
   'segment.batches': {
     readonly batches: readonly BatchView[];

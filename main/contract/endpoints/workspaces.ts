@@ -2,7 +2,7 @@
 // app serves them, not an individual cluster.
 
 import * as v from 'valibot';
-import type { ConnectCheck } from '../connect-views.ts';
+import type { ConnectWorkerTestResult } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
 import { projectTextEntries, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
@@ -164,7 +164,7 @@ export type WorkspaceOutputs = {
   'workspaces.create': { readonly id: string };
   'workspaces.update': null;
   'workspaces.setConnect': null;
-  'workspaces.testConnect': readonly ConnectCheck[];
+  'workspaces.testConnect': readonly ConnectWorkerTestResult[];
   'workspaces.start': null;
   'workspaces.stop': null;
   'workspaces.duplicate': { readonly id: string };

@@ -43,7 +43,7 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Cl
   let batch: CloneTopic[] = [];
   let partitions = 0;
   for (const [index, topic] of topics.entries()) {
-    batch.push({ ...topic, replicaAssignment: withEqualReplicaCounts(topic) });
+    batch.push({ ...topic, replicaAssignment: trimToEqualReplicaCounts(topic) });
     partitions += topic.replicaAssignment.length;
     if (partitions < batchPartitions && index < topics.length - 1) continue;
     await createStartupTopics(target.runtime, target.bootstrap, { topics: batch });
@@ -58,14 +58,14 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Cl
  * Returns the topic's replica assignment with every partition trimmed to the same, smallest replica count. Kafka
  * rejects a new topic whose partitions have different replica counts.
  */
-export function withEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
+export function trimToEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
   const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
   return replicaAssignment.map((replicas) => replicas.slice(0, fewest));
 }
 
 async function addRemainingReplicas({ client, runtime }: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
   const moves = topics.flatMap((topic) => {
-    const created = withEqualReplicaCounts(topic)[0]?.length ?? 0;
+    const created = trimToEqualReplicaCounts(topic)[0]?.length ?? 0;
     return topic.replicaAssignment.flatMap((replicas, partition) =>
       replicas.length > created ? [{ topic: topic.name, partition, replicas }] : [],
     );

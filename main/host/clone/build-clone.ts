@@ -22,7 +22,13 @@ import { Engine } from '../engine.ts';
 import { buildTopologyBrokers } from '../workspaces/topology-brokers.ts';
 import { cloneLaunchOptions, createCloneGroups, createCloneTopics, type CloneTarget } from './apply-plan.ts';
 import { CloneNotes } from './clone-notes.ts';
-import { requesterOf, summarizeClone, topicsWithRecords, type PreparedClone, type Requester } from './read-source.ts';
+import {
+  createInProcessRequester,
+  summarizeClone,
+  topicsWithRecords,
+  type PreparedClone,
+  type Requester,
+} from './read-source.ts';
 import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
 export type RecordsRequest = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
@@ -131,7 +137,7 @@ async function copyCloneRecords(options: BuildOptions, engine: Engine): Promise<
   const { handlers } = engine.api();
   const result = await copyRecords({
     source,
-    target: requesterOf(() => handlers, 'write'),
+    target: createInProcessRequester(() => handlers, 'write'),
     clock: runtime.clock,
     topics: topicsWithRecords(prepared.plan),
     slice: records.slice,

@@ -1,12 +1,12 @@
 // Converts a clone's plan into a project file. A project file cannot express everything in a clone, so the result also
 // lists what was left out. Pure.
 
-import { describeNote } from '../../contract/clone-text.ts';
+import { describeCloneNote } from '../../contract/clone-text.ts';
 import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
 import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-topics.ts';
 import { parseConfigValues } from '../project/convert/conversion.ts';
 import type { ProjectConversionResult } from '../project/convert/project-text.ts';
-import { withEqualReplicaCounts } from './apply-plan.ts';
+import { trimToEqualReplicaCounts } from './apply-plan.ts';
 import { CloneNotes } from './clone-notes.ts';
 import type { PreparedClone } from './read-source.ts';
 
@@ -32,7 +32,7 @@ export function convertCloneToProject({
   };
   const entries = topics.map((topic) => {
     const own = Object.entries(topic.configs);
-    const replicaAssignment = withEqualReplicaCounts(topic);
+    const replicaAssignment = trimToEqualReplicaCounts(topic);
     return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : parseConfigValues(own) }] as const;
   });
   return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
@@ -48,7 +48,7 @@ function internalTopicSettings(topic: CloneTopic): [string, string][] {
   const minimum = topic.name === '__consumer_offsets' ? undefined : topic.configs['min.insync.replicas'];
   const settings: [string, string][] = [
     [`${prefix}.num.partitions`, String(topic.replicaAssignment.length)],
-    [`${prefix}.replication.factor`, String(withEqualReplicaCounts(topic)[0]?.length ?? 1)],
+    [`${prefix}.replication.factor`, String(trimToEqualReplicaCounts(topic)[0]?.length ?? 1)],
   ];
   return minimum === undefined ? settings : [...settings, [`${prefix}.min.isr`, minimum]];
 }
@@ -68,5 +68,5 @@ function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: Pr
   add('Groups', groupIds);
   // Replace line breaks and control characters with spaces. The notes are written as YAML comments, and a line break in
   // a group id would end the comment.
-  return [...notes.list(), ...plan.notes].map((note) => describeNote(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '));
+  return [...notes.list(), ...plan.notes].map((note) => describeCloneNote(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '));
 }

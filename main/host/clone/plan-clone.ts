@@ -6,7 +6,7 @@ import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topi
 import { CloneNotes } from './clone-notes.ts';
 import { planBrokers } from './plan-brokers.ts';
 import { planDefaults, planTopicSettings } from './plan-settings.ts';
-import { countReplicas, reduceTopics, type PlacedTopic } from './reduce-topics.ts';
+import { countReplicas, reduceTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
   /** Selects the topics to clone. The internal topics are always cloned. */
@@ -38,17 +38,19 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const notes = new CloneNotes();
   const selected = selectTopics(shape, includesTopic, notes);
   const placements = selected.flatMap(({ partitions }) => partitions.map(targetReplicas));
-  const fleet = planBrokers(shape, placements, { brokersMax, keptBrokerIds, addsControllers }, notes);
-  const placed = selected.map((source): PlacedTopic => ({
+  const plannedBrokers = planBrokers(shape, placements, { brokersMax, keptBrokerIds, addsControllers }, notes);
+  const placed = selected.map((source): TopicWithAssignment => ({
     source,
-    replicaAssignment: source.partitions.map((partition) => fleet.place(source.name, targetReplicas(partition))),
+    replicaAssignment: source.partitions.map((partition) =>
+      plannedBrokers.place(source.name, targetReplicas(partition)),
+    ),
   }));
   const internal = placed.filter(({ source }) => isInternalOrSchemasTopic(source.name));
   const wanted = placed.filter(({ source }) => !isInternalOrSchemasTopic(source.name));
-  const racks = new Map(fleet.brokers.map(({ id, rack }) => [id, rack]));
+  const racks = new Map(plannedBrokers.brokers.map(({ id, rack }) => [id, rack]));
   const fitting = countReplicas(wanted) > replicasMax ? reduceTopics(wanted, racks, replicasMax, notes) : wanted;
   const kept = [...internal, ...fitting];
-  const defaults = planDefaults(shape, fleet.brokers.length, notes);
+  const defaults = planDefaults(shape, plannedBrokers.brokers.length, notes);
   const topics = kept.map(({ source, replicaAssignment }): CloneTopic => ({
     name: source.name,
     replicaAssignment,
@@ -57,11 +59,11 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const groups = planGroups(shape, topics, notes);
   noteSourceState(shape, kept, notes);
   return {
-    brokers: fleet.brokers,
+    brokers: plannedBrokers.brokers,
     settings: defaults.brokerSettings,
     topics,
     groups,
-    isReduced: fleet.isReduced || countReplicas(fitting) < countReplicas(wanted),
+    isReduced: plannedBrokers.isReduced || countReplicas(fitting) < countReplicas(wanted),
     notes: notes.list(),
   };
 }
@@ -114,7 +116,11 @@ const clonedParts: Readonly<Record<string, string>> = {
   'group-offsets': 'Group offsets',
 };
 
-function noteSourceState({ brokers, gaps }: ClusterShape, kept: readonly PlacedTopic[], notes: CloneNotes): void {
+function noteSourceState(
+  { brokers, gaps }: ClusterShape,
+  kept: readonly TopicWithAssignment[],
+  notes: CloneNotes,
+): void {
   const topicsWith = (matches: (partition: ShapePartition) => boolean) =>
     kept.filter(({ source }) => source.partitions.some(matches)).map(({ source }) => source.name);
   const down = brokers.filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);

@@ -12,7 +12,7 @@ import type { CloneNotes } from './clone-notes.ts';
  * Matches the configs whose default in Highwater differs from Kafka's. A clone must set them explicitly, even if the
  * source uses Kafka's default.
  */
-const ownDefaults = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
+const overriddenDefaultsPattern = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 
 /**
  * Valid topic configs that are not copied because they would harm a clone, each with the reason that is shown to the
@@ -61,7 +61,8 @@ export function planDefaults(shape: ClusterShape, brokerCount: number, notes: Cl
     if (fallback === null || exclusionReason(name, value) !== null) continue;
     if (checkBrokerConfigs({ [fallback]: value }).length > 0) continue;
     topicDefaults.set(name, value);
-    const isNeeded = value !== definition?.default || ownDefaults.test(name) || fallback in brokerSettings;
+    const isNeeded =
+      value !== definition?.default || overriddenDefaultsPattern.test(name) || fallback in brokerSettings;
     if (isNeeded) brokerSettings[fallback] = value;
   }
   return { brokerSettings, topicDefaults };
@@ -78,7 +79,7 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
       continue;
     }
     if (new Set(values).size > 1) notes.add('changed', `The source's brokers differ in ${name}; all get ${value}`);
-    if (value === brokerConfigs.get(name)?.default && !ownDefaults.test(name)) continue;
+    if (value === brokerConfigs.get(name)?.default && !overriddenDefaultsPattern.test(name)) continue;
     const isTooHigh = name.endsWith('replication.factor') && Number(value) > brokerCount;
     if (isTooHigh) notes.add('changed', `Broker setting ${name} is ${brokerCount}, the broker count, not ${value}`);
     settings[name] = isTooHigh ? String(brokerCount) : value;

@@ -33,7 +33,7 @@ export type PreparedClone = {
  * Returns a request function that calls a cluster's endpoint handlers in this process. `handlersOf` is called for every
  * request, so the function keeps working after the cluster restarts.
  */
-export function requesterOf(handlersOf: () => EndpointHandlers, access: 'read' | 'write'): Requester {
+export function createInProcessRequester(handlersOf: () => EndpointHandlers, access: 'read' | 'write'): Requester {
   const request = async (endpoint: string, input: unknown): Promise<unknown> => {
     assert(access === 'write' || endpointEffect(endpoint, input) === 'none', `${endpoint} would change the source`);
     const handlers = handlersOf() as Readonly<Record<string, ((input: unknown) => unknown) | undefined>>;

@@ -8,7 +8,10 @@ import type { ShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
-export type PlacedTopic = { readonly source: ShapeTopic; readonly replicaAssignment: CloneTopic['replicaAssignment'] };
+export type TopicWithAssignment = {
+  readonly source: ShapeTopic;
+  readonly replicaAssignment: CloneTopic['replicaAssignment'];
+};
 
 type Racks = ReadonlyMap<number, string | null>;
 
@@ -35,13 +38,13 @@ function risksOf(topic: ShapeTopic, replicas: readonly number[], racks: Racks): 
  * numbers stay the same.
  */
 export function reduceTopics(
-  topics: readonly PlacedTopic[],
+  topics: readonly TopicWithAssignment[],
   racks: Racks,
   replicasMax: number,
   notes: CloneNotes,
-): readonly PlacedTopic[] {
+): readonly TopicWithAssignment[] {
   const represented = new Set<string>();
-  const shortened = new Map<PlacedTopic, PlacedTopic>();
+  const shortened = new Map<TopicWithAssignment, TopicWithAssignment>();
   for (const topic of topics.toSorted((a, b) => a.replicaAssignment.length - b.replicaAssignment.length)) {
     let needed = 0;
     for (const [partition, replicas] of topic.replicaAssignment.entries()) {
@@ -52,14 +55,16 @@ export function reduceTopics(
     if (needed > 0) shortened.set(topic, { ...topic, replicaAssignment: topic.replicaAssignment.slice(0, needed) });
   }
   let room = replicasMax - countReplicas([...shortened.values()]);
-  for (const [whole, part] of shortened) {
-    const missing = countReplicas([whole]) - countReplicas([part]);
+  for (const [fullTopic, part] of shortened) {
+    const missing = countReplicas([fullTopic]) - countReplicas([part]);
     if (missing === 0 || missing <= room) {
       room -= missing;
-      shortened.set(whole, whole);
+      shortened.set(fullTopic, fullTopic);
     } else {
-      const counts = `${part.replicaAssignment.length} of ${whole.replicaAssignment.length} kept`;
-      notes.add('left-out', 'Partitions whose risks other partitions represent', [`${whole.source.name} (${counts})`]);
+      const counts = `${part.replicaAssignment.length} of ${fullTopic.replicaAssignment.length} kept`;
+      notes.add('left-out', 'Partitions whose risks other partitions represent', [
+        `${fullTopic.source.name} (${counts})`,
+      ]);
     }
   }
   const leftOut = topics.filter((topic) => !shortened.has(topic)).map(({ source }) => source.name);

@@ -6,7 +6,7 @@ import { listOffsets } from '../../cluster/client/partition-leaders.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
-import { messagesLimitMax, wholeRecordBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
+import { messagesLimitMax, untruncatedPreviewBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
@@ -110,7 +110,7 @@ async function readBetween(
         scanMax: messagesLimitMax,
         waitMs: 0,
         control: true,
-        previewBytes: wholeRecordBytes,
+        previewBytes: untruncatedPreviewBytes,
       });
       if (messages.length === 0 || messages.some((message, index) => message.offset !== offset + index)) return null;
       for (const { key, value } of messages) records.push({ key, value });

@@ -1,7 +1,13 @@
 // Runs every health check on the data that was read from a cluster, and lists what could not be checked. Pure.
 
 import type { ClusterShape, ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
-import { checkNames, findingLevels, type CheckId, type CheckReport, type NotChecked } from '../../contract/findings.ts';
+import {
+  checkNames,
+  findingLevels,
+  type CheckId,
+  type CheckReport,
+  type UncheckedData,
+} from '../../contract/findings.ts';
 import { checkDisks } from './disk-check.ts';
 import { retentionOf, type Evidence, type EvidencePart } from './evidence.ts';
 import { checkGroups } from './group-checks.ts';
@@ -24,58 +30,63 @@ const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-
  * Describes the consequence of failing to read each kind of cluster data. `what` is the data's display name, `checks`
  * lists the checks that need it, and `level` is the severity of the worst finding that could be missed.
  */
-const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'what' | 'level' | 'checks'>>> = {
-  topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
-  'topic-settings': {
-    what: 'Topic settings',
-    level: 'critical',
-    checks: [
-      ...placementChecks,
-      'retention-overtakes-group',
-      'disk-filling',
-      'state-topic-cleanup',
-      'timestamps-defeat-retention',
-    ],
-  },
-  'broker-settings': {
-    what: 'Broker settings',
-    level: 'warning',
-    checks: ['single-replica', 'weak-internal-topic', 'offsets-expire', 'hanging-transaction'],
-  },
-  racks: { what: 'Racks', level: 'critical', checks: ['rack-loss', 'fragile-quorum'] },
-  'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
-  quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
-  'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
-  // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
-  moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
-  'log-dirs': {
-    what: 'Log directories',
-    level: 'critical',
-    checks: ['retention-overtakes-group', 'disk-filling', 'state-topic-cleanup'],
-  },
-  'disk-sizes': { what: 'Disk sizes', level: 'critical', checks: ['disk-filling'] },
-  offsets: { what: 'Log offsets', level: 'critical', checks: [...groupChecks, ...recordChecks] },
-  groups: { what: 'Groups', level: 'critical', checks: groupChecks },
-  'group-members': { what: 'Group members', level: 'warning', checks: ['stalled-group', 'offsets-expire'] },
-  'group-offsets': { what: 'Committed offsets', level: 'critical', checks: groupChecks },
-  'record-ages': {
-    what: 'Ages of unread records',
-    level: 'warning',
-    checks: ['retention-overtakes-group', 'stalled-group'],
-  },
-  timestamps: {
-    what: 'Largest timestamps',
-    level: 'critical',
-    checks: ['offsets-expire', 'timestamps-defeat-retention'],
-  },
-  transactions: { what: 'Open transactions', level: 'critical', checks: ['hanging-transaction'] },
-  producers: { what: 'Producers', level: 'warning', checks: ['producer-ids'] },
-  'producer-sample': { what: 'Producers of less recently written topics', level: 'info', checks: ['producer-ids'] },
-  progress: { what: 'Changes over time', level: 'warning', checks: ['disk-filling', 'stalled-group', 'producer-ids'] },
-};
+const missingDataImpact: Readonly<Record<ShapePart | EvidencePart, Pick<UncheckedData, 'what' | 'level' | 'checks'>>> =
+  {
+    topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
+    'topic-settings': {
+      what: 'Topic settings',
+      level: 'critical',
+      checks: [
+        ...placementChecks,
+        'retention-overtakes-group',
+        'disk-filling',
+        'state-topic-cleanup',
+        'timestamps-defeat-retention',
+      ],
+    },
+    'broker-settings': {
+      what: 'Broker settings',
+      level: 'warning',
+      checks: ['single-replica', 'weak-internal-topic', 'offsets-expire', 'hanging-transaction'],
+    },
+    racks: { what: 'Racks', level: 'critical', checks: ['rack-loss', 'fragile-quorum'] },
+    'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
+    quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
+    'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
+    // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
+    moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
+    'log-dirs': {
+      what: 'Log directories',
+      level: 'critical',
+      checks: ['retention-overtakes-group', 'disk-filling', 'state-topic-cleanup'],
+    },
+    'disk-sizes': { what: 'Disk sizes', level: 'critical', checks: ['disk-filling'] },
+    offsets: { what: 'Log offsets', level: 'critical', checks: [...groupChecks, ...recordChecks] },
+    groups: { what: 'Groups', level: 'critical', checks: groupChecks },
+    'group-members': { what: 'Group members', level: 'warning', checks: ['stalled-group', 'offsets-expire'] },
+    'group-offsets': { what: 'Committed offsets', level: 'critical', checks: groupChecks },
+    'record-ages': {
+      what: 'Ages of unread records',
+      level: 'warning',
+      checks: ['retention-overtakes-group', 'stalled-group'],
+    },
+    timestamps: {
+      what: 'Largest timestamps',
+      level: 'critical',
+      checks: ['offsets-expire', 'timestamps-defeat-retention'],
+    },
+    transactions: { what: 'Open transactions', level: 'critical', checks: ['hanging-transaction'] },
+    producers: { what: 'Producers', level: 'warning', checks: ['producer-ids'] },
+    'producer-sample': { what: 'Producers of less recently written topics', level: 'info', checks: ['producer-ids'] },
+    progress: {
+      what: 'Changes over time',
+      level: 'warning',
+      checks: ['disk-filling', 'stalled-group', 'producer-ids'],
+    },
+  };
 
 /** The ids under which a report can list data that could not be checked. */
-export const notCheckedIds: readonly string[] = Object.keys(dependents);
+export const notCheckedIds: readonly string[] = Object.keys(missingDataImpact);
 
 export function buildCheckReport(evidence: Evidence): CheckReport {
   const { shape } = evidence;
@@ -93,7 +104,7 @@ export function buildCheckReport(evidence: Evidence): CheckReport {
   const notChecked = [...shape.gaps, ...evidence.gaps, ...unreportedFacts(shape)]
     // Do not report missing eligible leader replica (ELR) data if the cluster has that feature disabled.
     .filter(({ part }) => part !== 'eligible-leaders' || shape.isElrEnabled !== false)
-    .map(({ part, reason, subjects }): NotChecked => ({ id: part, ...dependents[part], reason, subjects }))
+    .map(({ part, reason, subjects }): UncheckedData => ({ id: part, ...missingDataImpact[part], reason, subjects }))
     .sort((a, b) => findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level));
   const open = new Set([...findings.map(({ check }) => check), ...notChecked.flatMap(({ checks }) => checks)]);
   return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };

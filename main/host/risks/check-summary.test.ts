@@ -1,33 +1,33 @@
 import { expect, test } from 'vitest';
 import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import { judgeCheck, judgeOutage, summarizeCheck, summarizeOutage } from './check-summary.ts';
+import { computeCheckVerdict, computeOutageVerdict, summarizeCheck, summarizeOutage } from './check-summary.ts';
 import { reportOf } from './evidence.test-kit.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
-import { outageLists } from './summary-words.ts';
+import { listOutageSections } from './summary-words.ts';
 
 const broker = (id: number) => [{ kind: 'broker', id } as const];
 const tight = topicShape('orders', undefined, { 'min.insync.replicas': '3' });
 
 test('--fail-on fails for a finding at or above the given level, unless the finding or its check is ignored', () => {
   const report = reportOf(clusterShape({ topics: [tight] }));
-  expect(judgeCheck(report, 'critical', [])).toBe('passed');
-  expect(judgeCheck(report, 'warning', [])).toBe('failed');
-  expect(judgeCheck(report, 'info', ['single-replica'])).toBe('failed');
-  expect(judgeCheck(report, 'info', ['restart-stops-writes'])).toBe('passed');
+  expect(computeCheckVerdict(report, 'critical', [])).toBe('passed');
+  expect(computeCheckVerdict(report, 'warning', [])).toBe('failed');
+  expect(computeCheckVerdict(report, 'info', ['single-replica'])).toBe('failed');
+  expect(computeCheckVerdict(report, 'info', ['restart-stops-writes'])).toBe('passed');
 });
 
 test('--fail-on does not pass if data that could not be read might hide a finding at the given level', () => {
   const report = reportOf(clusterShape(), { gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }] });
-  expect(judgeCheck(report, 'critical', [])).toBe('passed');
-  expect(judgeCheck(report, 'warning', [])).toBe('incomplete');
-  expect(judgeCheck(report, 'warning', ['producers'])).toBe('passed');
-  expect(judgeCheck(report, 'warning', ['producer-ids'])).toBe('passed');
+  expect(computeCheckVerdict(report, 'critical', [])).toBe('passed');
+  expect(computeCheckVerdict(report, 'warning', [])).toBe('incomplete');
+  expect(computeCheckVerdict(report, 'warning', ['producers'])).toBe('passed');
+  expect(computeCheckVerdict(report, 'warning', ['producer-ids'])).toBe('passed');
 });
 
 test('the verdict for a predicted outage is "passed" only if nothing becomes unavailable and nothing is unknown', () => {
-  expect(judgeOutage(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
-  expect(judgeOutage(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
-  expect(judgeOutage(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
+  expect(computeOutageVerdict(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
+  expect(computeOutageVerdict(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
+  expect(computeOutageVerdict(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
   expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
 });
 
@@ -37,7 +37,7 @@ test('while a live broker does not respond, the restart verdict for every other 
   const outage = summarizeOutage(shape, broker(1));
   expect(outage.quorumLost).toBeNull();
   expect(outage.unknown.reasons[0]).toContain('Broker 2 is listed as live but did not respond');
-  expect(judgeOutage(summarizeOutage(shape, broker(2)))).toBe('passed');
+  expect(computeOutageVerdict(summarizeOutage(shape, broker(2)))).toBe('passed');
   const verdicts = summarizeCheck(reportOf(shape)).outages.map(({ verdict }) => verdict);
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
@@ -54,7 +54,7 @@ test('while a broker is down, the fix for a single-replica topic says to start i
 
 test('an outage report lists the partitions of internal topics last', () => {
   const topics = [topicShape('__consumer_offsets', [[2]]), topicShape('audit', [[2]])];
-  const [offline] = outageLists(summarizeOutage(clusterShape({ topics }), broker(2)));
+  const [offline] = listOutageSections(summarizeOutage(clusterShape({ topics }), broker(2)));
   expect(offline).toEqual(['Offline', ['audit-0', '__consumer_offsets-0']]);
 });
 

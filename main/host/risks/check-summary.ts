@@ -25,7 +25,7 @@ export type CheckSummary = ClusterFacts &
 export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without: readonly string[] };
 
 /** The result of `--fail-on`. `incomplete` means that no problem was found, but some checks could not be completed. */
-export type GuardVerdict = 'passed' | 'failed' | 'incomplete';
+export type FailOnVerdict = 'passed' | 'failed' | 'incomplete';
 
 function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShape): ClusterFacts {
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
@@ -58,11 +58,11 @@ export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTar
  * data that could not be read might hide such a finding. `ignored` lists the ids of the checks, findings and unread
  * data to disregard.
  */
-export function judgeCheck(
+export function computeCheckVerdict(
   { findings, notChecked }: Pick<CheckReport, 'findings' | 'notChecked'>,
   threshold: FindingLevel,
   ignored: readonly string[],
-): GuardVerdict {
+): FailOnVerdict {
   const counts = (level: FindingLevel, id: string, checks: readonly string[]): boolean =>
     findingLevels.indexOf(level) <= findingLevels.indexOf(threshold) &&
     !ignored.includes(id) &&
@@ -75,7 +75,7 @@ export function judgeCheck(
  * Computes the `--fail-on` verdict for a predicted outage. Any loss of availability fails, whichever severity the user
  * chose.
  */
-export function judgeOutage(prediction: OutagePrediction): GuardVerdict {
+export function computeOutageVerdict(prediction: OutagePrediction): FailOnVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;
   const lists = [offline, writesRefused, uncleanElections, groupsStopped];
   if (quorumLost === true || lists.some((list) => list.length > 0)) return 'failed';

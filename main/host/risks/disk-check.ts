@@ -5,7 +5,7 @@ import type { Finding } from '../../contract/findings.ts';
 import type { LogDirContents } from '../../cluster/shape/read-brokers.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatBytes, formatDuration, formatPercent, plural } from '../../rehearsal/timeline/format.ts';
-import { observedMs, retentionOf, waitingMsMax, type Evidence } from './evidence.ts';
+import { observedMs, retentionOf, stallThresholdMs, type Evidence } from './evidence.ts';
 import { counted, finding } from './finding.ts';
 
 const usedShareWarning = 0.8;
@@ -58,7 +58,7 @@ export function checkDisks(evidence: Evidence): Finding[] {
       fix: freeSpace,
     }),
     ...finding('disk-filling:growth', {
-      level: observedMs(evidence) >= waitingMsMax ? 'warning' : 'info',
+      level: observedMs(evidence) >= stallThresholdMs ? 'warning' : 'info',
       title: `${plural(filling.length, 'disk')} may fill up within a day`,
       consequence: `At the rate observed over ${formatDuration(observedMs(evidence))}, the logs outgrow the disk before retention limits them. ${brokerStops}`,
       affected: brokersOf(filling),

@@ -11,12 +11,12 @@ import { partitionName } from '../../core/ids.ts';
  * A group is reported as about to lose records once the age of its oldest unread record exceeds this fraction of the
  * retention time.
  */
-export const retentionShareMax = 0.8;
+export const retentionWarningFraction = 0.8;
 /**
  * A group with members counts as stalled only if a record has been unread for this long. The value is Kafka Connect's
  * default commit interval.
  */
-export const waitingMsMax = 60_000;
+export const stallThresholdMs = 60_000;
 export const producersPerPartitionMax = 1000;
 
 export type EvidencePart =
@@ -39,10 +39,10 @@ export type Evidence = ClusterSnapshot & {
   readonly maxTimestamps: ReadonlyMap<string, number>;
   /**
    * For each partition, the offset below which records are close to expiry: their age exceeds the fraction
-   * `retentionShareMax` of `retention.ms`.
+   * `retentionWarningFraction` of `retention.ms`.
    */
   readonly expiringBelow: ReadonlyMap<string, number>;
-  /** For each partition, the offset below which all records are older than `waitingMsMax`. */
+  /** For each partition, the offset below which all records are older than `stallThresholdMs`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the next record that a group would receive, keyed by {@link positionKey}. It is Infinity if only
@@ -60,7 +60,7 @@ export type Evidence = ClusterSnapshot & {
 };
 
 /** The position of one group in one partition. */
-export type Position = {
+export type GroupPosition = {
   readonly group: ShapeGroup;
   readonly topic: ShapeTopic;
   readonly partition: ShapePartition;
@@ -76,13 +76,13 @@ export type Position = {
   readonly next: number;
 };
 
-export const positionKey = ({ name, next }: Pick<Position, 'name' | 'next'>): string => `${name}@${next}`;
+export const positionKey = ({ name, next }: Pick<GroupPosition, 'name' | 'next'>): string => `${name}@${next}`;
 
 /**
  * Lists every group's committed offsets, for partitions whose log start and end are known. Offsets for topics that an
  * active group no longer subscribes to are omitted, because no consumer will resume from them.
  */
-export function listPositions(shape: ClusterShape): Position[] {
+export function listPositions(shape: ClusterShape): GroupPosition[] {
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
   return shape.groups.flatMap((group) => {
     const subscribed = new Set(group.subscribedTopics);
@@ -103,7 +103,11 @@ export function listPositions(shape: ClusterShape): Position[] {
  * Whether the group has an unread record below `offset`. If the group's next record was not fetched, a single unread
  * offset is ignored, because it may be a transaction marker.
  */
-export function hasUnreadBelow({ nextRecords }: Evidence, position: Position, offset: number | undefined): boolean {
+export function hasUnreadBelow(
+  { nextRecords }: Evidence,
+  position: GroupPosition,
+  offset: number | undefined,
+): boolean {
   if (offset === undefined) return false;
   const nextRecord = nextRecords.get(positionKey(position));
   return nextRecord === undefined ? offset - position.next > 1 : nextRecord < offset;
@@ -127,7 +131,7 @@ export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs
 }
 
 /** Returns the largest value of a numeric broker setting, or null if no broker reported it. */
-export function brokerSetting({ brokers }: ClusterShape, name: string): number | null {
+export function maxBrokerSetting({ brokers }: ClusterShape, name: string): number | null {
   const values = brokers.map(({ settings }) => Number(settings?.[name])).filter(Number.isFinite);
   return values.length === 0 ? null : Math.max(...values);
 }

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { fixWith, setTopicSettings } from './finding.ts';
+import { buildFix, setTopicSettings } from './finding.ts';
 
 const moves = [0, 1].map((partition) => ({ topic: 'audit', partition, replicas: [1, 2, 3] }));
-const { commands } = fixWith('', [
+const { commands } = buildFix('', [
   { kind: 'move-replicas', moves },
   setTopicSettings('audit', { 'min.insync.replicas': '2' }),
 ]);

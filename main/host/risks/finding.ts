@@ -1,7 +1,7 @@
 // Helpers that all checks use to build their findings and the commands of their fixes.
 
 import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import type { Affected, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
+import type { AffectedResources, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
@@ -10,10 +10,10 @@ import { formatPartitionRanges } from '../../rehearsal/timeline/partitions-text.
 export const offsetsTopic = '__consumer_offsets';
 const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
 
-export type Located = { readonly topic: ShapeTopic; readonly partition: ShapePartition };
+export type LocatedPartition = { readonly topic: ShapeTopic; readonly partition: ShapePartition };
 
 type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
-  readonly affected: Partial<Affected>;
+  readonly affected: Partial<AffectedResources>;
   readonly outage?: Finding['outage'];
   /** The suggested fix. A plain string is advice without commands or automatic actions. */
   readonly fix: Fix | string;
@@ -53,13 +53,17 @@ export function counted(count: number, one: string, many: string): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
-export const topicsOf = (located: readonly Located[]): ShapeTopic[] => distinct(located.map(({ topic }) => topic));
+export const topicsOf = (located: readonly LocatedPartition[]): ShapeTopic[] =>
+  distinct(located.map(({ topic }) => topic));
 
 /**
  * Returns what a problem with these partitions affects: the partitions, their topics, and the groups that depend on
  * them.
  */
-export function affectedBy(shape: ClusterShape, located: readonly Located[]): Omit<Affected, 'brokers'> {
+export function findAffectedResources(
+  shape: ClusterShape,
+  located: readonly LocatedPartition[],
+): Omit<AffectedResources, 'brokers'> {
   const topics = topicsOf(located).map(({ name }) => name);
   const partitions = located.map(({ topic, partition }) => partitionName(topic.name, partition.partition));
   const [topicSet, partitionSet] = [new Set(topics), new Set(partitions)];
@@ -76,7 +80,7 @@ export function affectedBy(shape: ClusterShape, located: readonly Located[]): Om
  * Describes partitions in lines such as `orders, partitions 0–2: 1 replica`. A topic's partitions share a line if their
  * description is the same.
  */
-export function partitionLines<Item extends Located>(
+export function formatPartitionLines<Item extends LocatedPartition>(
   located: readonly Item[],
   describe: (item: Item) => string,
 ): string[] {
@@ -112,7 +116,7 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
  * reassignment, the commands are joined with `&&`, because raising `min.insync.replicas` after a failed reassignment
  * can stop writes.
  */
-export function fixWith(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
+export function buildFix(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
   const commands = actions.flatMap(commandsOf);
   const hasMoves = actions.some(({ kind }) => kind === 'move-replicas');
   return { text, commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };

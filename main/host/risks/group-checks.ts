@@ -7,26 +7,26 @@ import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../rehearsal/timeline/format.ts';
 import {
-  brokerSetting,
+  maxBrokerSetting,
   hasUnreadBelow,
   listPositions,
   observedMs,
   retentionOf,
-  retentionShareMax,
-  waitingMsMax,
+  retentionWarningFraction,
+  stallThresholdMs,
   type Evidence,
-  type Position,
+  type GroupPosition,
 } from './evidence.ts';
 import {
   counted,
   distinct,
   finding,
-  fixWith,
+  buildFix,
   kafkaCommand,
-  partitionLines,
+  formatPartitionLines,
   setTopicSettings,
   topicsOf,
-  type Located,
+  type LocatedPartition,
 } from './finding.ts';
 
 const offsetsRetentionMinutesDefault = 7 * 24 * 60;
@@ -36,12 +36,12 @@ const offsetsRetentionMinutesDefault = 7 * 24 * 60;
  */
 const longRetentionMinutes = 365 * 24 * 60;
 
-type GroupPartition = Located & { readonly group: ShapeGroup };
+type GroupPartition = LocatedPartition & { readonly group: ShapeGroup };
 /** A group's position in a partition. `before` is its position in the earlier sample. */
-type Tracked = Position & { readonly before: Position | undefined };
+type TrackedPosition = GroupPosition & { readonly before: GroupPosition | undefined };
 
 export function checkGroups(evidence: Evidence): Finding[] {
-  const keyOf = ({ name, group }: Position): string => `${name} ${group.groupId}`;
+  const keyOf = ({ name, group }: GroupPosition): string => `${name} ${group.groupId}`;
   const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
   const positions = listPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
@@ -56,7 +56,8 @@ export function checkGroups(evidence: Evidence): Finding[] {
   ];
 }
 
-const hasMoved = ({ before, committed }: Tracked): boolean => before !== undefined && before.committed !== committed;
+const hasMoved = ({ before, committed }: TrackedPosition): boolean =>
+  before !== undefined && before.committed !== committed;
 const groupCount = (items: readonly GroupPartition[]): number => distinct(items.map(({ group }) => group)).length;
 
 /** Returns a finding's `affected` and `details` fields. The details have one line for each group and topic. */
@@ -64,7 +65,7 @@ function groupFields<Item extends GroupPartition>(items: readonly Item[], descri
   const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
     [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((own) => {
       const description = describe(own);
-      return partitionLines(own, () => description).map((line) => `${groupId} on ${line}`);
+      return formatPartitionLines(own, () => description).map((line) => `${groupId} on ${line}`);
     }),
   );
   const affected = {
@@ -75,20 +76,20 @@ function groupFields<Item extends GroupPartition>(items: readonly Item[], descri
   return { details, affected };
 }
 
-const sum = (own: readonly Position[], of: (position: Position) => number): number =>
+const sum = (own: readonly GroupPosition[], of: (position: GroupPosition) => number): number =>
   own.reduce((total, each) => total + of(each), 0);
-const lagText = (own: readonly Position[]): string =>
+const lagText = (own: readonly GroupPosition[]): string =>
   `lag ${formatCount(sum(own, ({ highWatermark, next }) => highWatermark - next))}`;
 
-function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Finding[] {
+function checkRetention(evidence: Evidence, positions: readonly TrackedPosition[]): Finding[] {
   const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
   const lost = deleting.filter(({ committed, logStartOffset }) => committed < logStartOffset);
   const intact = deleting.filter(({ committed, logStartOffset }) => committed >= logStartOffset);
   const byTime = intact.filter((each) => hasUnreadBelow(evidence, each, evidence.expiringBelow.get(each.name)));
   const bySize = intact.filter(isNearSizeLimit);
   const beyond = positions.filter(({ committed, highWatermark }) => committed > highWatermark);
-  const doubled = (own: readonly Position[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
-    fixWith(
+  const doubled = (own: readonly GroupPosition[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
+    buildFix(
       `Let the consumers catch up. To gain time, the fix doubles ${setting}, which needs up to twice the disk space.`,
       topicsOf(own).map((topic) =>
         setTopicSettings(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
@@ -115,7 +116,7 @@ function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Find
     ...finding('retention-overtakes-group:time', {
       level: 'warning',
       title: `${counted(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
-      consequence: `The oldest unread record has used up over ${retentionShareMax * 100} % of its retention. ${soon}`,
+      consequence: `The oldest unread record has used up over ${retentionWarningFraction * 100} % of its retention. ${soon}`,
       ...groupFields(byTime, (own) => {
         const periods = topicsOf(own).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
         return `${lagText(own)}, retention ${periods.join()}`;
@@ -146,11 +147,11 @@ function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Find
   ];
 }
 
-function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highWatermark }: Tracked): boolean {
+function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highWatermark }: TrackedPosition): boolean {
   const limit = retentionOf(topic)?.retentionBytes ?? -1;
   if (limit < 0 || highWatermark - next <= 1) return false;
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
-  if (unreadBytes >= limit * retentionShareMax) return true;
+  if (unreadBytes >= limit * retentionWarningFraction) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
   // `margin` is how far the group is ahead of the log start offset. Warn if it would reach zero by shrinking again as
   // much as it did between the two samples.
@@ -163,7 +164,7 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
  * Builds a fix that suggests offset reset commands. It has no automatic action, because the user must choose the new
  * offsets and stop the consumers first.
  */
-function resetFix(advice: string, positions: readonly Position[]): Finding['fix'] {
+function resetFix(advice: string, positions: readonly GroupPosition[]): Finding['fix'] {
   const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
@@ -183,12 +184,16 @@ function resetFix(advice: string, positions: readonly Position[]): Finding['fix'
   return { text, commands, actions: [] };
 }
 
-function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
+function checkProgress(
+  evidence: Evidence,
+  all: readonly TrackedPosition[],
+  committing: ReadonlySet<ShapeGroup>,
+): Finding[] {
   const unmoved = all.filter((each) => hasUnreadBelow(evidence, each, each.before?.highWatermark) && !hasMoved(each));
   const stopped = unmoved.filter(
     ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
   );
-  const isLongEnough = observedMs(evidence) >= waitingMsMax;
+  const isLongEnough = observedMs(evidence) >= stallThresholdMs;
   const stuck = unmoved.filter(
     (each) =>
       (each.group.memberCount ?? 0) > 0 &&
@@ -196,7 +201,7 @@ function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: 
   );
   // A stall is certain if the observation was long enough, or if the group committed other partitions during it.
   // Otherwise the group may just have a long commit interval.
-  const isCertain = ({ group }: Position): boolean => isLongEnough || committing.has(group);
+  const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(observedMs(evidence));
   const inspect = 'Look in the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
@@ -211,7 +216,7 @@ function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: 
     ...finding('stalled-group:stuck', {
       level: 'warning',
       title: `${counted(groupCount(certain), 'group has', 'groups have')} members, but an offset does not advance`,
-      consequence: `Records have waited for over ${formatPeriod(waitingMsMax)}, and the offset did not move in ${observed}.`,
+      consequence: `Records have waited for over ${formatPeriod(stallThresholdMs)}, and the offset did not move in ${observed}.`,
       ...groupFields(certain, lagText),
       fix: inspect,
     }),
@@ -219,7 +224,7 @@ function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: 
       level: 'info',
       title: `${plural(groupCount(possible), 'group')} may be stalled`,
       consequence:
-        `Records have waited for over ${formatPeriod(waitingMsMax)}, and nothing was committed in ${observed}. A ` +
+        `Records have waited for over ${formatPeriod(stallThresholdMs)}, and nothing was committed in ${observed}. A ` +
         'consumer that commits less often than that looks the same.',
       ...groupFields(possible, lagText),
       fix: `Confirm it with highwater check --observe 60s. ${inspect}`,
@@ -258,9 +263,13 @@ function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
  * Reports committed offsets that may expire. The findings are not certain, because OffsetFetch does not report when an
  * offset was committed.
  */
-function checkExpiry(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
+function checkExpiry(
+  evidence: Evidence,
+  all: readonly TrackedPosition[],
+  committing: ReadonlySet<ShapeGroup>,
+): Finding[] {
   const { shape, maxTimestamps } = evidence;
-  const minutes = brokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;
+  const minutes = maxBrokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;
   if (minutes >= longRetentionMinutes) return [];
   const retentionMs = minutes * 60_000;
   const period = formatPeriod(retentionMs);

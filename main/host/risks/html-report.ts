@@ -1,20 +1,20 @@
 // Renders a health check, or one predicted outage, as a self-contained HTML file without scripts. Long lists are
 // collapsed, not truncated.
 
-import { checkNames, type Finding, type NotChecked } from '../../contract/findings.ts';
+import { checkNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
 import { escapeMarkup as text } from '../../rehearsal/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../rehearsal/report-page.ts';
 import { countFindings, describePrediction } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
 import {
-  countsText,
+  formatClusterCounts,
   incompleteChecksText,
-  indirectGroups,
-  outageLists,
-  outageTableHead,
+  groupsNotInDetails,
+  listOutageSections,
+  outageTableHeadings,
   outageTableRows,
-  passedText,
+  formatPassedChecks,
 } from './summary-words.ts';
 
 const expandedLinesMax = 8;
@@ -38,10 +38,10 @@ export function renderCheckReportHtml(cluster: string, summary: CheckSummary): s
   );
   const body = [
     factsHtml(summary),
-    `<p>Result: ${countFindings(findings)}. ${passedText(summary)}.</p>`,
+    `<p>Result: ${countFindings(findings)}. ${formatPassedChecks(summary)}.</p>`,
     section('Findings', findings.map(findingHtml)),
     section('Not checked', notChecked.map(notCheckedHtml)),
-    section('Brokers and racks', [`<table><tr>${cells('th', outageTableHead)}</tr>\n${rows.join('\n')}</table>`]),
+    section('Brokers and racks', [`<table><tr>${cells('th', outageTableHeadings)}</tr>\n${rows.join('\n')}</table>`]),
     section('Passed', passed.length === 0 ? [] : [listHtml(passed.map((id) => checkNames[id]))]),
   ];
   return renderReportPage({ title: `Health of ${cluster}`, kind: 'check report', style, body: body.join('\n') });
@@ -51,7 +51,7 @@ export function renderOutageReportHtml(cluster: string, summary: OutageSummary):
   const body = [
     factsHtml(summary),
     ...[...describePrediction(summary), ...summary.unknown.reasons].map((line) => `<p>${text(line)}</p>`),
-    ...outageLists(summary).map(([heading, names]) => `<h2>${text(heading)}</h2>${detailsHtml('Names', names)}`),
+    ...listOutageSections(summary).map(([heading, names]) => `<h2>${text(heading)}</h2>${detailsHtml('Names', names)}`),
   ];
   const title = `${cluster} without ${summary.without.join(', ')}`;
   return renderReportPage({ title, kind: 'check report', style, body: body.join('\n') });
@@ -59,7 +59,7 @@ export function renderOutageReportHtml(cluster: string, summary: OutageSummary):
 
 function factsHtml(summary: CheckSummary | OutageSummary): string {
   const id = summary.clusterId === null ? '' : `Cluster ${text(summary.clusterId)} · `;
-  return `<p class="soft">${id}${countsText(summary)} · ${formatReportTime(summary.readWallMs)} · checked by Highwater</p>`;
+  return `<p class="soft">${id}${formatClusterCounts(summary)} · ${formatReportTime(summary.readWallMs)} · checked by Highwater</p>`;
 }
 
 const listHtml = (lines: readonly string[]): string =>
@@ -75,11 +75,11 @@ function findingHtml(finding: Finding): string {
   const { level, title, consequence, details, fix } = finding;
   const commands = `<details><summary>Commands (set BOOTSTRAP to the cluster’s address)</summary><pre>${text(fix.commands.join('\n'))}</pre></details>`;
   return `<div class="finding ${level}"><h3><span class="level">${level}</span>${text(title)}</h3>
-<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', indirectGroups(finding))}
+<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', groupsNotInDetails(finding))}
 <p><b>Fix:</b> ${text(fix.text)}</p>${fix.commands.length === 0 ? '' : commands}</div>`;
 }
 
-function notCheckedHtml(entry: NotChecked): string {
+function notCheckedHtml(entry: UncheckedData): string {
   return `<div class="finding unknown"><h3>${text(entry.what)}: ${text(entry.reason)}</h3>
 <p>${text(incompleteChecksText(entry))}</p>${detailsHtml('Affected', entry.subjects)}</div>`;
 }

@@ -10,16 +10,16 @@ import { schemasTopic } from '../../core/internal-topics.ts';
 import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsal/timeline/format.ts';
 import { producersPerPartitionMax, retentionOf, type Evidence } from './evidence.ts';
 import {
-  affectedBy,
+  findAffectedResources,
   counted,
   finding,
-  fixWith,
+  buildFix,
   kafkaCommand,
   offsetsTopic,
-  partitionLines,
+  formatPartitionLines,
   setTopicSettings,
   topicsOf,
-  type Located,
+  type LocatedPartition,
 } from './finding.ts';
 
 const offsetsPartitionBytesMax = 1e9;
@@ -31,7 +31,7 @@ const aheadMsMax = 3_600_000;
  */
 const secondsTimestampMax = 1e11;
 
-type Named = Located & { readonly name: string };
+type Named = LocatedPartition & { readonly name: string };
 
 export function checkLogs(evidence: Evidence): Finding[] {
   const all = evidence.shape.topics.flatMap((topic) =>
@@ -54,7 +54,7 @@ function checkTransactions({ shape, hangingTransactions }: Evidence, all: readon
       consequence:
         'The last stable offset cannot pass an open transaction. Consumers with isolation.level=read_committed stop ' +
         'there, and so does compaction.',
-      affected: affectedBy(shape, blocked),
+      affected: findAffectedResources(shape, blocked),
       details: own.map(
         (each) =>
           `${nameOf(each)}: producer ${each.producerId}, open from offset ${each.firstOffset}, last written ` +
@@ -114,22 +114,26 @@ function connectTopics({ topics }: ClusterShape): readonly string[] {
 
 function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[] {
   const stateTopics = new Set([schemasTopic, offsetsTopic, '__transaction_state', ...connectTopics(shape)]);
-  const forgetful = shape.topics.filter((topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true);
+  const deletingStateTopics = shape.topics.filter(
+    (topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true,
+  );
   const large = all.filter(
     ({ topic, partition }) => topic.name === offsetsTopic && (partition.sizeBytes ?? 0) > offsetsPartitionBytesMax,
   );
   return [
     ...finding('state-topic-cleanup:policy', {
       level: 'critical',
-      title: `Retention can delete the state in ${plural(forgetful.length, 'topic')}`,
+      title: `Retention can delete the state in ${plural(deletingStateTopics.length, 'topic')}`,
       consequence:
         'These topics are the only store of schemas, connector state or offsets. The loss shows only at the next ' +
         'restart, when the state is loaded from what remains.',
-      affected: { topics: forgetful.map(({ name }) => name) },
-      details: forgetful.map((topic) => `${topic.name}: cleanup.policy=${topic.effectiveSettings?.['cleanup.policy']}`),
-      fix: fixWith(
+      affected: { topics: deletingStateTopics.map(({ name }) => name) },
+      details: deletingStateTopics.map(
+        (topic) => `${topic.name}: cleanup.policy=${topic.effectiveSettings?.['cleanup.policy']}`,
+      ),
+      fix: buildFix(
         'Use compaction alone.',
-        forgetful.map(({ name }) => setTopicSettings(name, { 'cleanup.policy': 'compact' })),
+        deletingStateTopics.map(({ name }) => setTopicSettings(name, { 'cleanup.policy': 'compact' })),
       ),
     }),
     ...finding('state-topic-cleanup:cleaner', {
@@ -138,7 +142,10 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
       consequence:
         'The log cleaner has probably stopped. After a failover, the groups are unavailable until the new ' +
         'coordinator has read the whole partition.',
-      affected: { ...affectedBy(shape, large), brokers: large.flatMap(({ partition }) => partition.replicas) },
+      affected: {
+        ...findAffectedResources(shape, large),
+        brokers: large.flatMap(({ partition }) => partition.replicas),
+      },
       details: large.map(({ name, partition }) => `${name}: ${formatBytes(partition.sizeBytes)}`),
       fix: 'Look for errors in the brokers’ log-cleaner.log, and for a hanging transaction. A restart starts the cleaner again.',
     }),
@@ -180,14 +187,14 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
   });
   const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
   // Ignore a largest timestamp of 0, because Kafka's retention then uses the segment file's modification time.
-  const ancient = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
+  const inSeconds = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,
-    own: readonly Located[],
+    own: readonly LocatedPartition[],
     setting: string,
-    limitMs: (each: Located['topic']) => number,
+    limitMs: (each: LocatedPartition['topic']) => number,
   ) =>
-    fixWith(
+    buildFix(
       `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,
       topicsOf(own)
         .filter((topic) => Number(topic.effectiveSettings?.[setting]) > limitMs(topic))
@@ -205,7 +212,7 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
         'Retention goes by the largest timestamp of a segment. That segment and all later ones are kept until this ' +
         'time has passed, so the partition keeps growing.',
       affected: affected(future),
-      details: partitionLines(future, ({ timestamp }) => `${formatDuration(timestamp - shape.readWallMs)} ahead`),
+      details: formatPartitionLines(future, ({ timestamp }) => `${formatDuration(timestamp - shape.readWallMs)} ahead`),
       fix: limitFix(
         'Correct the producer’s clock or time unit. Only retention.bytes or deleting records removes the existing segments.',
         future,
@@ -215,14 +222,14 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
     }),
     ...finding('timestamps-defeat-retention:past', {
       level: 'critical',
-      title: `${counted(topicsOf(ancient).length, 'topic has', 'topics have')} timestamps that look like seconds`,
+      title: `${counted(topicsOf(inSeconds).length, 'topic has', 'topics have')} timestamps that look like seconds`,
       consequence:
         'Kafka reads timestamps as milliseconds, so the next retention check deletes these records as decades old.',
-      affected: affected(ancient),
-      details: partitionLines(ancient, () => 'the largest timestamp is before 1974'),
+      affected: affected(inSeconds),
+      details: formatPartitionLines(inSeconds, () => 'the largest timestamp is before 1974'),
       fix: limitFix(
         'Make the producer send milliseconds.',
-        ancient,
+        inSeconds,
         'message.timestamp.before.max.ms',
         (topic) => retentionOf(topic)?.retentionMs ?? 0,
       ),

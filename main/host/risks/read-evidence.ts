@@ -10,22 +10,22 @@ import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
 import { OldestUnreadRecordCache } from '../../cluster/lag/unread-records.ts';
 import { offsetSpec, readOffsets } from '../../cluster/shape/read-offsets.ts';
 import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
-import { refusalText, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
+import { describeErrorCode, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import {
-  brokerSetting,
+  maxBrokerSetting,
   listPositions,
   positionKey,
   producersPerPartitionMax,
   retentionOf,
-  retentionShareMax,
-  waitingMsMax,
+  retentionWarningFraction,
+  stallThresholdMs,
   type Evidence,
   type EvidencePart,
-  type Position,
+  type GroupPosition,
 } from './evidence.ts';
 
 /** The default time between the two samples. It is slightly longer than the consumers' default auto-commit interval. */
@@ -64,16 +64,18 @@ export async function readEvidence(client: ClusterClient, options: EvidenceOptio
   const maxTimestamps = await readMaxTimestamps(reading);
   const expiringBelow = await readOffsetsByAge(reading, lagging, ({ topic }) => {
     const retention = retentionOf(topic);
-    return retention?.deletes === true && retention.retentionMs >= 0 ? retention.retentionMs * retentionShareMax : null;
+    return retention?.deletes === true && retention.retentionMs >= 0
+      ? retention.retentionMs * retentionWarningFraction
+      : null;
   });
-  const waitingBelow = await readOffsetsByAge(reading, lagging, () => waitingMsMax);
+  const waitingBelow = await readOffsetsByAge(reading, lagging, () => stallThresholdMs);
   const nextRecords = await readNextRecords(new OldestUnreadRecordCache(client, clock), lagging);
   const hangingTransactions = await readHangingTransactions(reading);
   const sampled = chooseProducerSample(reading, maxTimestamps);
   const firstCounts = await countProducers(reading, sampled);
 
   const crowded = sampled.filter((each) => (firstCounts.get(nameOf(each)) ?? 0) >= producersPerPartitionMax);
-  const isWritten = [...maxTimestamps.values()].some((timestamp) => timestamp > nowMs - waitingMsMax);
+  const isWritten = [...maxTimestamps.values()].some((timestamp) => timestamp > nowMs - stallThresholdMs);
   const isActive = isWritten || lagging.length > 0 || crowded.length > 0 || hasUnassignedPartitions(first.shape);
   const { observeMs = isActive ? observeMsDefault : 0 } = options;
   if (observeMs > 0) await options.pause(Math.min(observeMs, Math.max(0, nowMs + observeMs - clock.wallMs())));
@@ -134,8 +136,8 @@ async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<Read
  */
 async function readOffsetsByAge(
   { client, shape, gaps }: Reading,
-  positions: readonly Position[],
-  ageMsOf: (position: Position) => number | null,
+  positions: readonly GroupPosition[],
+  ageMsOf: (position: GroupPosition) => number | null,
 ): Promise<ReadonlyMap<string, number>> {
   const distinct = new Map(positions.map((position) => [position.name, position]));
   const queries = [...distinct.values()].flatMap((position) => {
@@ -154,7 +156,7 @@ async function readOffsetsByAge(
  */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
-  lagging: readonly Position[],
+  lagging: readonly GroupPosition[],
 ): Promise<Evidence['nextRecords']> {
   const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
   const views = [...new Map(small.map((position) => [positionKey(position), position]))]
@@ -192,7 +194,7 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
     .sort((a, b) => b.unstable - a.unstable);
   const skipped = blocked.splice(openTransactionPartitionsMax).map(({ topic }) => topic);
   if (skipped.length > 0) gaps.add('transactions', 'too many partitions have open transactions', skipped);
-  const timeoutMs = brokerSetting(shape, 'transaction.max.timeout.ms') ?? transactionTimeoutMsDefault;
+  const timeoutMs = maxBrokerSetting(shape, 'transaction.max.timeout.ms') ?? transactionTimeoutMsDefault;
   const topics = blocked.map(({ topic }) => topic);
   const search = findHangingTransactionsIn(client, blocked, shape.readWallMs - timeoutMs);
   const result = await gaps.attempt('transactions', topics, search);
@@ -245,6 +247,6 @@ function noteProblems(
 ): void {
   for (const each of partitions) {
     const problem = problems.get(nameOf(each));
-    if (problem !== undefined) gaps.add(part, refusalText(problem), [each.topic]);
+    if (problem !== undefined) gaps.add(part, describeErrorCode(problem), [each.topic]);
   }
 }

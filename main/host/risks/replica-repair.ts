@@ -6,12 +6,12 @@ import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../.
 import type { Fix, ReplicaMove } from '../../contract/findings.ts';
 import { BrokerReplicaCounts } from '../../core/replica-spread.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
-import { counted, distinct, fixWith, setTopicSettings, type ConfigOrMoveAction } from './finding.ts';
+import { counted, distinct, buildFix, setTopicSettings, type ConfigOrMoveAction } from './finding.ts';
 
 type TopicRepair = { readonly moves: readonly ReplicaMove[]; readonly settings: Record<string, string> };
 
 /** Returns the replicas without those that a reassignment is still adding. */
-export function settledReplicas({ replicas, move }: ShapePartition): readonly number[] {
+export function replicasExcludingAdding({ replicas, move }: ShapePartition): readonly number[] {
   return move === null ? replicas : replicas.filter((id) => !move.adding.includes(id));
 }
 
@@ -46,7 +46,7 @@ export class RepairPlanner {
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
     );
     if (down.length > 0 && (isPlanLimited || movesOfflinePartition)) {
-      return fixWith(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
+      return buildFix(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
     }
     const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
     const actions: ConfigOrMoveAction[] = [
@@ -68,7 +68,7 @@ export class RepairPlanner {
       ...(this.#brokers.size < 3 ? ['Two in-sync copies and one spare replica need a third broker.'] : []),
       ...(isMoving ? ['A reassignment is in progress. Check again when it has finished.'] : []),
     ];
-    return fixWith(sentences.join(' '), actions);
+    return buildFix(sentences.join(' '), actions);
   }
 
   #repair(topic: ShapeTopic): TopicRepair {
@@ -78,10 +78,13 @@ export class RepairPlanner {
   }
 
   #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ShapeTopic): TopicRepair {
-    const factor = partitions.reduce((least, each) => Math.min(least, settledReplicas(each).length), Infinity);
+    const factor = partitions.reduce((least, each) => Math.min(least, replicasExcludingAdding(each).length), Infinity);
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {
-      const replicas = partition.move === null ? this.#place(partition.replicas, wanted) : settledReplicas(partition);
+      const replicas =
+        partition.move === null
+          ? this.#chooseAssignment(partition.replicas, wanted)
+          : replicasExcludingAdding(partition);
       const isMoved = partition.move === null && replicas.join() !== partition.replicas.join();
       return { partition: partition.partition, replicas, isMoved };
     });
@@ -103,7 +106,7 @@ export class RepairPlanner {
    * Returns the smallest replica assignment that still has `minimum` replicas after the loss of any one broker or rack.
    * If there is none, returns the best possible assignment.
    */
-  #place(current: readonly number[], minimum: number): readonly number[] {
+  #chooseAssignment(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);
     // Try at most `2 * minimum` replicas. The worst case is two racks, each of which must hold `minimum` replicas.
     const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
@@ -113,7 +116,7 @@ export class RepairPlanner {
       if (candidate.length === size) replicas = candidate;
     }
     replicas ??= this.#fill(current, sizeMin, Infinity);
-    for (const [place, id] of replicas.entries()) if (!current.includes(id)) this.#loads.add(id, place);
+    for (const [replicaIndex, id] of replicas.entries()) if (!current.includes(id)) this.#loads.add(id, replicaIndex);
     return replicas;
   }
 

@@ -5,10 +5,18 @@ import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts'
 import type { Finding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { formatList, plural } from '../../rehearsal/timeline/format.ts';
-import { affectedBy, counted, distinct, finding, partitionLines, topicsOf, type Located } from './finding.ts';
-import { RepairPlanner, settledReplicas } from './replica-repair.ts';
+import {
+  findAffectedResources,
+  counted,
+  distinct,
+  finding,
+  formatPartitionLines,
+  topicsOf,
+  type LocatedPartition,
+} from './finding.ts';
+import { RepairPlanner, replicasExcludingAdding } from './replica-repair.ts';
 
-type Placed = Located & {
+type PartitionWithReplicas = LocatedPartition & {
   /** The partition's replicas, excluding those that a reassignment is still adding. */
   readonly replicas: readonly number[];
   /** The effective min.insync.replicas (capped at the replica count), or null if the topic's configs are unknown. */
@@ -16,14 +24,15 @@ type Placed = Located & {
 };
 type Context = { readonly shape: ClusterShape; readonly planner: RepairPlanner };
 
-const isSingle = ({ replicas }: Placed): boolean => replicas.length === 1;
-const hasNoSpare = ({ replicas, minimum }: Placed): boolean => replicas.length > 1 && minimum === replicas.length;
+const isSingle = ({ replicas }: PartitionWithReplicas): boolean => replicas.length === 1;
+const hasNoSpare = ({ replicas, minimum }: PartitionWithReplicas): boolean =>
+  replicas.length > 1 && minimum === replicas.length;
 
 export function checkReplication(shape: ClusterShape): Finding[] {
   const context = { shape, planner: new RepairPlanner(shape) };
   const all = shape.topics.flatMap((topic) =>
-    topic.partitions.map((partition): Placed => {
-      const replicas = settledReplicas(partition);
+    topic.partitions.map((partition): PartitionWithReplicas => {
+      const replicas = replicasExcludingAdding(partition);
       const minimum = topic.minInSyncReplicas === null ? null : Math.min(topic.minInSyncReplicas, replicas.length);
       return { topic, partition, replicas, minimum };
     }),
@@ -49,7 +58,7 @@ export function checkReplication(shape: ClusterShape): Finding[] {
 
 const brokersText = (ids: readonly number[]): string => `broker${ids.length === 1 ? '' : 's'} ${formatList(ids)}`;
 
-const placementText = ({ replicas, topic }: Placed): string =>
+const placementText = ({ replicas, topic }: PartitionWithReplicas): string =>
   replicas.length === 1
     ? `only on ${brokersText(replicas)}`
     : `${replicas.length} replicas, min.insync.replicas=${topic.minInSyncReplicas ?? 'unknown'}`;
@@ -67,16 +76,16 @@ function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding
 }
 
 /** Returns the fields shared by all findings about partitions that cannot tolerate the loss of one replica. */
-function replicaFields(shape: ClusterShape, placed: readonly Placed[]) {
+function replicaFields(shape: ClusterShape, placed: readonly PartitionWithReplicas[]) {
   const brokers = placed.flatMap(({ replicas }) => replicas);
   return {
-    affected: { ...affectedBy(shape, placed), brokers },
-    details: partitionLines(placed, placementText),
+    affected: { ...findAffectedResources(shape, placed), brokers },
+    details: formatPartitionLines(placed, placementText),
     outage: worstOutage(shape, brokers),
   };
 }
 
-function singleReplica({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+function singleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const topics = topicsOf(placed);
   return finding('single-replica', {
     level: 'critical',
@@ -104,7 +113,7 @@ function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
   });
 }
 
-function restartStopsWrites({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+function restartStopsWrites({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const topics = topicsOf(placed);
   return finding('restart-stops-writes', {
     level: 'warning',
@@ -123,7 +132,7 @@ const internalTopicEffects: Readonly<Record<string, string>> = {
   __share_group_state: 'share groups cannot store acknowledgements, and stop receiving records',
 };
 
-function weakTopic({ shape, planner }: Context, name: string, placed: readonly Placed[]): Finding[] {
+function weakTopic({ shape, planner }: Context, name: string, placed: readonly PartitionWithReplicas[]): Finding[] {
   const effect = internalTopicEffects[name] ?? 'its partitions accept no writes';
   return finding(`weak-internal-topic:${name}`, {
     level: 'critical',
@@ -166,28 +175,28 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
 }
 
 /** Reports partitions that are offline, or whose ISR has shrunk to `min.insync.replicas` or below. */
-function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding[] {
-  const inSync = ({ partition }: Placed) => partition.inSyncReplicas;
-  const missing = (each: Placed) => each.replicas.filter((id) => !inSync(each).includes(id));
+function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithReplicas[]): Finding[] {
+  const inSync = ({ partition }: PartitionWithReplicas) => partition.inSyncReplicas;
+  const missing = (each: PartitionWithReplicas) => each.replicas.filter((id) => !inSync(each).includes(id));
   // The ISR size minus the effective `min.insync.replicas`. Kafka caps that setting at the number of replicas,
   // including those that a reassignment is adding.
-  const margin = ({ topic, partition }: Placed): number =>
+  const margin = ({ topic, partition }: PartitionWithReplicas): number =>
     partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
   const offline = all.filter(({ partition }) => partition.leader < 0);
   const online = all.filter(({ partition }) => partition.leader >= 0);
   const below = online.filter((each) => margin(each) < 0);
   const atMinimum = online.filter((each) => margin(each) === 0 && missing(each).length > 0);
   const fenced = new Set(shape.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id));
-  const recovery = (placed: readonly Placed[]): string => {
+  const recovery = (placed: readonly PartitionWithReplicas[]): string => {
     const absent = distinct(placed.flatMap(missing)).sort((a, b) => a - b);
     const down = absent.filter((id) => fenced.has(id));
     if (down.length > 0) return `Start ${brokersText(down)}, and wait until all replicas are in sync.`;
     if (absent.length === 0) return 'Wait until the reassignment has finished.';
     return `Wait until the replicas on ${brokersText(absent)} are in sync. If they stay behind, check disks, network and replication throttles there.`;
   };
-  const stateText = (each: Placed): string =>
+  const stateText = (each: PartitionWithReplicas): string =>
     `${inSync(each).length} of ${each.replicas.length} in sync, min.insync.replicas=${each.topic.minInSyncReplicas ?? 'unknown'}`;
-  const holders = (placed: readonly Placed[]) => placed.flatMap(({ replicas }) => replicas);
+  const holders = (placed: readonly PartitionWithReplicas[]) => placed.flatMap(({ replicas }) => replicas);
   const needed = atMinimum.flatMap(inSync);
   const neededIds = distinct(needed).sort((a, b) => a - b);
   return [
@@ -195,8 +204,8 @@ function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding
       level: 'critical',
       title: `${counted(offline.length, 'partition is', 'partitions are')} offline`,
       consequence: 'A partition without a leader can be neither read nor written.',
-      affected: { ...affectedBy(shape, offline), brokers: holders(offline) },
-      details: partitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
+      affected: { ...findAffectedResources(shape, offline), brokers: holders(offline) },
+      details: formatPartitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
       fix: `${recovery(offline)} Do not remove these brokers or their disks: they hold the only copies.`,
     }),
     ...finding('unsafe-to-stop:below-minimum', {
@@ -205,8 +214,8 @@ function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding
       consequence:
         'Writes with acks=all fail now. Writes with acks=1 are acknowledged, but no consumer sees them, so lag looks ' +
         'normal. No broker with one of these replicas is safe to stop.',
-      affected: { ...affectedBy(shape, below), brokers: holders(below).filter((id) => !fenced.has(id)) },
-      details: partitionLines(below, stateText),
+      affected: { ...findAffectedResources(shape, below), brokers: holders(below).filter((id) => !fenced.has(id)) },
+      details: formatPartitionLines(below, stateText),
       outage: worstOutage(shape, below.flatMap(inSync)),
       fix: recovery(below),
     }),
@@ -216,15 +225,15 @@ function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding
       consequence:
         `${counted(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
         'stops, writes with acks=all fail, and a partition that loses its last one goes offline.',
-      affected: { ...affectedBy(shape, atMinimum), brokers: needed },
-      details: partitionLines(atMinimum, stateText),
+      affected: { ...findAffectedResources(shape, atMinimum), brokers: needed },
+      details: formatPartitionLines(atMinimum, stateText),
       outage: worstOutage(shape, needed),
       fix: recovery(atMinimum),
     }),
   ];
 }
 
-function rackLoss({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const racks = groupBy(
     shape.brokers.filter(({ isRackKnown }) => isRackKnown),
     ({ rack }) => rack,
@@ -236,12 +245,12 @@ function rackLoss({ shape, planner }: Context, placed: readonly Placed[]): Findi
   if (first.brokers.length === shape.brokers.length) return singleRack(first.rack, first.brokers);
   const ofRack = ({ rack, brokers }: (typeof named)[number]): Finding[] => {
     const ids = brokers.map(({ id }) => id);
-    const outside = ({ replicas }: Placed): number => replicas.filter((id) => !ids.includes(id)).length;
+    const outside = ({ replicas }: PartitionWithReplicas): number => replicas.filter((id) => !ids.includes(id)).length;
     const offline = placed.filter((each) => outside(each) === 0);
     const refused = placed.filter((each) => outside(each) > 0 && outside(each) < (each.minimum ?? 1));
-    const fields = (lost: readonly Placed[]) => ({
-      affected: { ...affectedBy(shape, lost), brokers: ids },
-      details: partitionLines(lost, (each) => `${placementText(each)}, ${outside(each)} outside rack ${rack}`),
+    const fields = (lost: readonly PartitionWithReplicas[]) => ({
+      affected: { ...findAffectedResources(shape, lost), brokers: ids },
+      details: formatPartitionLines(lost, (each) => `${placementText(each)}, ${outside(each)} outside rack ${rack}`),
       outage: { brokers: ids, rack },
       fix: planner.fix(
         'Keep at least min.insync.replicas replicas outside every rack, which takes four replicas or more on two ' +
@@ -290,13 +299,13 @@ function singleRack(rack: string, brokers: readonly ShapeBroker[]): Finding[] {
   });
 }
 
-function singleCopyAcks({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const weak = placed.filter(({ minimum }) => minimum === 1);
   const unclean = weak.filter(({ topic }) => topic.allowsUncleanElection === true);
   const clean = weak.filter(({ topic }) => topic.allowsUncleanElection !== true);
-  const fields = (own: readonly Placed[]) => ({
-    affected: affectedBy(shape, own),
-    details: partitionLines(own, placementText),
+  const fields = (own: readonly PartitionWithReplicas[]) => ({
+    affected: findAffectedResources(shape, own),
+    details: formatPartitionLines(own, placementText),
     fix: planner.fix('Require two in-sync replicas, and keep a third so that a broker can restart.', topicsOf(own)),
   });
   const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';

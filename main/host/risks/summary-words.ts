@@ -1,26 +1,26 @@
 // The text and tables shared by the terminal output and the HTML report of a health check.
 
-import { checkNames, type Finding, type NotChecked } from '../../contract/findings.ts';
+import { checkNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
 import { describeVerdict, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
 
-export function countsText({ counts }: Pick<CheckSummary, 'counts'>): string {
+export function formatClusterCounts({ counts }: Pick<CheckSummary, 'counts'>): string {
   const { brokers, topics, partitions, groups } = counts;
   const parts = [plural(brokers, 'broker'), plural(topics, 'topic'), plural(partitions, 'partition')];
   return [...parts, plural(groups, 'group')].join(', ');
 }
 
-export function passedText({ passed, notChecked }: CheckSummary): string {
+export function formatPassedChecks({ passed, notChecked }: CheckSummary): string {
   const missing = notChecked.length === 0 ? '' : ', and some data could not be read';
   return `${passed.length} of ${Object.keys(checkNames).length} checks passed${missing}`;
 }
 
-export function incompleteChecksText({ checks }: NotChecked): string {
+export function incompleteChecksText({ checks }: UncheckedData): string {
   return `Incomplete: ${checks.map((id) => checkNames[id]).join('; ')}.`;
 }
 
-export const outageTableHead = ['Without', 'Restart', 'Offline', 'Writes refused', 'Groups stopped', 'Notes'];
+export const outageTableHeadings = ['Without', 'Restart', 'Offline', 'Writes refused', 'Groups stopped', 'Notes'];
 
 export function outageTableRows({ outages }: CheckSummary): string[][] {
   return outages.map((row) => [
@@ -34,7 +34,7 @@ export function outageTableRows({ outages }: CheckSummary): string[][] {
 }
 
 /** Returns the affected groups, unless the finding's details already name them. */
-export function indirectGroups({ affected, details }: Finding): readonly string[] {
+export function groupsNotInDetails({ affected, details }: Finding): readonly string[] {
   const [first] = affected.groups;
   return first === undefined || details[0]?.startsWith(`${first} on `) === true ? [] : affected.groups;
 }
@@ -48,7 +48,7 @@ const causeTexts = {
 /**
  * Returns the lists of partitions and groups that an outage affects, each with its heading. Empty lists are omitted.
  */
-export function outageLists(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
+export function listOutageSections(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
   const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
   const marked = (names: readonly string[], before: readonly string[]): string[] => {
     const existing = new Set(before);

@@ -100,8 +100,8 @@ export class CloneJobs {
   }
 
   async #readerOf(id: string): Promise<BuildOptions['source']> {
-    const { requesterOf } = await loadReader();
-    return requesterOf(() => this.#options.clusterOf(id).handlers, 'read');
+    const { createInProcessRequester } = await loadReader();
+    return createInProcessRequester(() => this.#options.clusterOf(id).handlers, 'read');
   }
 
   #directoryOf(id: string): ClusterDirectory {

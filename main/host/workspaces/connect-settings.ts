@@ -1,6 +1,6 @@
 // Saves, tests and exports the Kafka Connect settings of workspaces.
 
-import type { ConnectAccess, ConnectCheck } from '../../contract/connect-views.ts';
+import type { ConnectAccess, ConnectWorkerTestResult } from '../../contract/connect-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -8,7 +8,7 @@ import { ConnectClient } from '../../connect/connect-client.ts';
 import {
   toHttpTlsSettings,
   readConnectAccess,
-  resolveConnectAccess,
+  mergeSavedConnectSecrets,
   writeConnectAccess,
 } from '../../connect/connect-file.ts';
 import { testConnectWorkers } from '../../connect/test-connect.ts';
@@ -36,16 +36,16 @@ export class ConnectSettingsStore {
   save({ id, settings, secrets }: InputOf<'workspaces.setConnect'>): void {
     const { path } = this.#store.get(id);
     if (settings === null) return this.write(id, null);
-    const access = resolveConnectAccess(settings, secrets, this.#read(path));
+    const access = mergeSavedConnectSecrets(settings, secrets, this.#read(path));
     // Construct a client only to validate the settings: the constructor throws for an invalid address, login or
     // certificate.
     void new ConnectClient({ ...access, clusterTls: null, clock: this.#runtime.clock });
     this.write(id, access);
   }
 
-  test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectCheck[]> {
+  test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectWorkerTestResult[]> {
     const workspace = this.#store.get(id);
-    const access = resolveConnectAccess(settings, secrets, this.#read(workspace.path));
+    const access = mergeSavedConnectSecrets(settings, secrets, this.#read(workspace.path));
     const clusterTls =
       workspace.settings.kind === 'local' ? null : toHttpTlsSettings(workspace.settings, this.#store.secretsOf(id));
     return testConnectWorkers({ ...access, clusterTls, clock: this.#runtime.clock });

@@ -56,12 +56,12 @@ export function resolveConnectionSecrets(
   now: ExternalSettings,
   given: Changed<ConnectionSecrets>,
   { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistry | null },
-  isWithoutTlsAgreed: boolean,
+  hasAgreedToDisableTls: boolean,
 ): ConnectionSecrets {
   const registryValues = registrySecrets(now, given, registry);
   if (kept === null) return { ...none, ...defined(given), ...registryValues };
   const { settings: before, secrets } = kept;
-  if (disablesTls(before, now) && !isWithoutTlsAgreed) {
+  if (disablesTls(before, now) && !hasAgreedToDisableTls) {
     const message = `${now.protocol} is not encrypted, but this connection used TLS`;
     throw new ClusterError(
       'ENDS_ENCRYPTION',

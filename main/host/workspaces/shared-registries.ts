@@ -8,7 +8,7 @@ import { pickRegistrySecrets, type SavedRegistry } from './connection-secrets.ts
 import type { WorkspaceFile } from './workspace-file.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
-type Sharer = { readonly id: string; readonly name: string; readonly settings: ExternalSettings };
+type SharingConnection = { readonly id: string; readonly name: string; readonly settings: ExternalSettings };
 type ExternalFile = WorkspaceFile & { readonly settings: { readonly kind: 'external' } };
 
 export class SharedRegistries {
@@ -28,7 +28,7 @@ export class SharedRegistries {
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
     if (registry?.name === undefined || own?.settings.name === registry.name) return own;
-    const [other] = this.#sharers(registry.name, id);
+    const [other] = this.#connectionsSharing(registry.name, id);
     if (other === undefined) return own;
     if (isSame(other.settings.registry, registry)) return this.#savedRegistryOf(other.id);
     throw new ClusterError(
@@ -46,7 +46,7 @@ export class SharedRegistries {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry?.name === undefined) return;
     const registrySecrets = pickRegistrySecrets(this.#store.secretsOf(id));
-    for (const sharer of this.#sharers(settings.registry.name, id)) {
+    for (const sharer of this.#connectionsSharing(settings.registry.name, id)) {
       const secrets: ConnectionSecrets = { ...this.#store.secretsOf(sharer.id), ...registrySecrets };
       const changed = { ...sharer.settings, kind: 'external', registry: settings.registry } as const;
       await this.#store.update(sharer.id, { name: sharer.name, settings: changed, secrets });
@@ -61,7 +61,7 @@ export class SharedRegistries {
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;
     if (registry?.name === undefined) return file;
-    const [other] = this.#sharers(registry.name, null);
+    const [other] = this.#connectionsSharing(registry.name, null);
     if (other === undefined) return file;
     const kept = this.#savedRegistryOf(other.id);
     const given = pickRegistrySecrets(file.secrets ?? {});
@@ -69,7 +69,7 @@ export class SharedRegistries {
     return joins ? file : { ...file, settings: { ...file.settings, registry: { ...registry, name: undefined } } };
   }
 
-  #sharers(name: string, except: string | null): readonly Sharer[] {
+  #connectionsSharing(name: string, except: string | null): readonly SharingConnection[] {
     return this.#store
       .list()
       .workspaces.flatMap(({ id, name: title, settings }) =>

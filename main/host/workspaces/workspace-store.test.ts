@@ -231,7 +231,7 @@ test('renaming a workspace keeps the ids, ports and quorum roles of added broker
       string,
       unknown
     >;
-  const place = (broker: number, changes: object = {}) => ({
+  const topologyBroker = (broker: number, changes: object = {}) => ({
     id: broker,
     port: 20_000 + 5 * broker,
     controllerPort: 20_001 + 5 * broker,
@@ -246,7 +246,7 @@ test('renaming a workspace keeps the ids, ports and quorum roles of added broker
     schemaRegistryPort: 21_000,
     securedSchemaRegistryPort: 21_001,
     secured: { users: { alice: 'secret' } },
-    brokers: [place(1), place(2), place(3), place(5, { isObserver: true })],
+    brokers: [topologyBroker(1), topologyBroker(2), topologyBroker(3), topologyBroker(5, { isObserver: true })],
   };
   write(`${path}/highwater/cluster.json`, JSON.stringify(before));
   for (const node of [1, 2, 3, 5]) {

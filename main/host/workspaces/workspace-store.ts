@@ -77,7 +77,7 @@ export class WorkspaceStore {
    * The display name for the data directory that the app was started with, used until the user renames the workspace.
    * It hides a generated directory name such as `highwater-EtcXmz`.
    */
-  readonly #unnamedHome: { readonly path: string; readonly name: string } | null;
+  readonly #homeDisplayName: { readonly path: string; readonly name: string } | null;
 
   constructor(options: {
     root: string;
@@ -91,8 +91,8 @@ export class WorkspaceStore {
     this.#runtime = options.runtime;
     this.#processes = options.processes;
     const { home, homeName = null } = options;
-    this.#unnamedHome = home === null || homeName === null ? null : { path: home, name: homeName };
-    const isInRoot = home === null || comparable(home).replace(/\/[^/]*$/, '') === comparable(options.root);
+    this.#homeDisplayName = home === null || homeName === null ? null : { path: home, name: homeName };
+    const isInRoot = home === null || normalizeSlashes(home).replace(/\/[^/]*$/, '') === normalizeSlashes(options.root);
     this.#adopted = isInRoot
       ? null
       : { id: deriveUniqueWorkspaceId(baseName(home), new Set(this.#names())), path: home };
@@ -128,7 +128,7 @@ export class WorkspaceStore {
 
   /** Returns the workspace id of a data directory, or null if it is not a workspace. */
   idOf(path: string): string | null {
-    return this.#ids().find((id) => comparable(this.pathOf(id)) === comparable(path)) ?? null;
+    return this.#ids().find((id) => normalizeSlashes(this.pathOf(id)) === normalizeSlashes(path)) ?? null;
   }
 
   secretsOf(id: string): ConnectionSecrets {
@@ -347,7 +347,7 @@ export class WorkspaceStore {
   }
 
   #nameOf(path: string): string {
-    return this.#unnamedHome?.path === path ? this.#unnamedHome.name : baseName(path);
+    return this.#homeDisplayName?.path === path ? this.#homeDisplayName.name : baseName(path);
   }
 
   async #topology(settings: LocalSettings, id: string, known: Topology | null): Promise<Topology> {
@@ -433,9 +433,9 @@ export class WorkspaceStore {
  * too, the duplicate also keeps the broker ids and quorum roles, which that data depends on.
  */
 function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
-  const copiedBrokers = copy.brokers.map((place, index) => {
-    const { id, isObserver } = brokers[index] ?? place;
-    return { ...place, id, ...(isObserver === undefined ? {} : { isObserver }) };
+  const copiedBrokers = copy.brokers.map((copiedBroker, index) => {
+    const { id, isObserver } = brokers[index] ?? copiedBroker;
+    return { ...copiedBroker, id, ...(isObserver === undefined ? {} : { isObserver }) };
   });
   return {
     ...copy,
@@ -468,7 +468,7 @@ function settingsOf(topology: Topology): LocalWorkspace {
 }
 
 /** Normalizes slashes, because Windows accepts either kind. */
-const comparable = (path: string): string => path.replaceAll('\\', '/');
+const normalizeSlashes = (path: string): string => path.replaceAll('\\', '/');
 
 function baseName(path: string): string {
   return path.split(/[\\/]/).filter(Boolean).at(-1) ?? path;

@@ -200,8 +200,8 @@ test('a shared registry is entered once and updated in all of its connections', 
   expect(store.secretsOf(id).registryPassword ?? null).toBeNull();
   expect(store.get(id).settings).toMatchObject({ registry: { url: 'https://two.example' } });
   expect(store.get(id).settings).not.toHaveProperty('registry.name');
-  const whole = await handlers['workspaces.export']({ id: shop, withSecrets: true });
-  const copy = await handlers['workspaces.import']({ text: whole.text, name: 'copy' });
+  const exportWithSecrets = await handlers['workspaces.export']({ id: shop, withSecrets: true });
+  const copy = await handlers['workspaces.import']({ text: exportWithSecrets.text, name: 'copy' });
   expect(store.get(copy.id).settings).toHaveProperty('registry.name', 'payments');
 });
 
@@ -224,9 +224,9 @@ test('an imported cluster gets new ports if its own overlap with another workspa
 
 test('a cluster that never ran moves to free ports if its automatically chosen ports are taken', async () => {
   const taken = new ClusterError('PORT_TAKEN', 'port 19092 is taken');
-  const answers = [taken, null, taken];
+  const openErrors = [taken, null, taken];
   const { handlers, store, runtime } = open(() => {
-    const refusal = answers.shift() ?? null;
+    const refusal = openErrors.shift() ?? null;
     return refusal && Promise.reject(refusal);
   });
   const plain: Local = { ...local, configs: {} };

@@ -63,9 +63,9 @@ const coalesceMs = 50;
  * Returns the name of the preference that marks a workspace as running. The mark survives quitting the app, so that the
  * next launch can start the workspace again.
  */
-const runningEntry = (id: string): string => `running:${id}`;
+const runningPreferenceName = (id: string): string => `running:${id}`;
 /** The status of a workspace that has not been started since the app opened. */
-const notHosted = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
+const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
 export class Workspaces implements AppApi {
   readonly handlers: AppHandlers;
@@ -122,7 +122,7 @@ export class Workspaces implements AppApi {
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
       if (id === this.homeId || runBy !== null || (onlyExternal && settings.kind !== 'external')) return false;
-      return this.appPreference(runningEntry(id)) !== null;
+      return this.appPreference(runningPreferenceName(id)) !== null;
     });
     const start = async ({ id }: StoredWorkspace) => api.handlers['workspaces.start']({ id });
     const results = await Promise.allSettled(resumed.map(start));
@@ -144,7 +144,9 @@ export class Workspaces implements AppApi {
     // The cluster that the app was started with needs no "running" mark, because the launch command starts it anyway.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
-    ignorePreferenceErrors(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
+    ignorePreferenceErrors(() =>
+      this.#preferences.write(location, runningPreferenceName(id), isRunning ? 'true' : null),
+    );
   }
 
   setUiUrl(url: string): void {
@@ -344,13 +346,13 @@ export class Workspaces implements AppApi {
     id: string | null,
     settings: ExternalSettings,
     given: Parameters<typeof resolveConnectionSecrets>[1],
-    isWithoutTlsAgreed: boolean,
+    hasAgreedToDisableTls: boolean,
   ): ConnectionSecrets {
     const before = id === null ? null : this.#store.get(id).settings;
     const kept =
       id !== null && before?.kind === 'external' ? { settings: before, secrets: this.#store.secretsOf(id) } : null;
     const registry = this.#registries.savedRegistryFor(id, settings);
-    return resolveConnectionSecrets(settings, given, { kept, registry }, isWithoutTlsAgreed);
+    return resolveConnectionSecrets(settings, given, { kept, registry }, hasAgreedToDisableTls);
   }
 
   async #start(id: string): Promise<void> {
@@ -402,7 +404,7 @@ export class Workspaces implements AppApi {
       secrets,
       brokerIds: workspace.brokerIds,
       connect: this.#connect.view(workspace),
-      ...(this.#hosted.get(id)?.view ?? notHosted),
+      ...(this.#hosted.get(id)?.view ?? neverStartedView),
       isHome,
       isAdopted: this.#store.isAdopted(id),
       ephemeral: this.#options.isRootEphemeral || (isHome && this.#options.home.ephemeral),

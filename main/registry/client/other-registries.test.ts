@@ -11,12 +11,12 @@ afterEach(async () => {
   for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve));
 });
 
-type Answers = Readonly<Record<string, readonly [status: number, body: unknown]>>;
+type CannedResponses = Readonly<Record<string, readonly [status: number, body: unknown]>>;
 
-async function answering(answers: Answers, otherwise: readonly [number, unknown]) {
+async function startMockRegistry(cannedResponses: CannedResponses, otherwise: readonly [number, unknown]) {
   const server = createServer((request, response) => {
     request.resume().on('end', () => {
-      const [status, body] = answers[`${request.method} ${request.url}`] ?? otherwise;
+      const [status, body] = cannedResponses[`${request.method} ${request.url}`] ?? otherwise;
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     });
   });
@@ -35,7 +35,7 @@ const sent = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), r
 test('Apicurio: tolerates the missing /schemas endpoint, error code 0, and NONE for an inherited compatibility level', async () => {
   const gone = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
   const first = [200, { id: 1, subject: 'orders', version: 1, schema: avro(id), references: [] }] as const;
-  const handlers = await answering(
+  const handlers = await startMockRegistry(
     {
       'GET /subjects': [200, ['orders']],
       'GET /subjects/orders/versions/latest': first,
@@ -65,7 +65,7 @@ test('Apicurio: tolerates the missing /schemas endpoint, error code 0, and NONE 
 test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as .proto text', async () => {
   const schema =
     'EgRzaG9wIlUKBU9yZGVyEgoKAmlkGAEgASgDEgwKBG5vdGUYAiABKAkSHQoFbGluZXMYAyADMhAuc2hvcC5PcmRlci5MaW5lGhMKBExpbmUSCwoDc2t1GAEgASgJYgZwcm90bzM=';
-  const handlers = await answering(
+  const handlers = await startMockRegistry(
     {
       'GET /subjects/orders/versions': [200, [1]],
       'GET /subjects/orders/versions/1': [
@@ -82,7 +82,7 @@ test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as
 test('Karapace: checks compatibility against one version at a time, and shows Highwater’s more detailed reasons', async () => {
   const version = (number: number, schema: string) =>
     [200, { subject: 'orders', id: number, version: number, schema }] as const;
-  const handlers = await answering(
+  const handlers = await startMockRegistry(
     {
       'GET /subjects/orders/versions': [200, [1, 2]],
       'GET /subjects/orders/versions/latest': version(2, avro(id, { ...note, default: '' })),
@@ -109,7 +109,7 @@ test('Confluent: extracts the readable reasons from a verbose compatibility resp
     `{validateFields: 'false', compatibility: 'FULL_TRANSITIVE'}`,
   ];
   const unreadable = { subject: 'orders', id: 3, version: 3, schema: '{"type":"record"}' };
-  const handlers = await answering(
+  const handlers = await startMockRegistry(
     {
       'GET /subjects/orders/versions/latest': [200, { ...unreadable, version: 4 }],
       'GET /subjects/orders/versions/3': [200, unreadable],
@@ -125,7 +125,7 @@ test('Confluent: extracts the readable reasons from a verbose compatibility resp
 
 test('returns schemas for decoding even if Confluent’s registry would reject them', async () => {
   const edition = 'edition = "2023"; message Order { int64 id = 1; }';
-  const handlers = await answering(
+  const handlers = await startMockRegistry(
     {
       'GET /schemas/ids/1': [200, { schema: avro({ ...id, name: 'order-id' }) }],
       'GET /schemas/ids/2': [200, { schema: edition, schemaType: 'PROTOBUF' }],

@@ -17,9 +17,14 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close();
 });
 
-type Asked = { readonly headers: Readonly<Record<string, string | string[] | undefined>>; readonly body: string };
+type ReceivedRequest = {
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  readonly body: string;
+};
 
-async function serve(answer: (asked: Asked) => { readonly status: number; readonly body: string }): Promise<string> {
+async function serve(
+  answer: (asked: ReceivedRequest) => { readonly status: number; readonly body: string },
+): Promise<string> {
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -40,7 +45,7 @@ async function stepsOf(access: RegistryAccess): Promise<readonly ConnectionStep[
 }
 
 /** Summarizes the failed steps of a connection test. */
-async function faultOf(access: RegistryAccess): Promise<string> {
+async function describeFailedSteps(access: RegistryAccess): Promise<string> {
   const failed = (await stepsOf(access)).filter(({ outcome }) => outcome === 'failed');
   return failed.map(({ stage, message, advice }) => `${stage}: ${message}. ${advice}`).join('; ');
 }
@@ -79,11 +84,11 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
     ['registry-token', 'ok'],
     ['registry', 'ok'],
   ]);
-  expect(await faultOf(createTestRegistryAccess(url, settings, { registryPassword: 'wrong' }))).toMatch(
+  expect(await describeFailedSteps(createTestRegistryAccess(url, settings, { registryPassword: 'wrong' }))).toMatch(
     /^registry-token: no token: .* 401, invalid_client. check the token URL/,
   );
   const unnamed = createTestRegistryAccess(url, { ...settings, cloud: undefined }, secrets);
-  expect(await faultOf(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
+  expect(await describeFailedSteps(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
 });
 
 test('connects with mutual TLS to a registry that has a private CA', async () => {
@@ -92,37 +97,37 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   const { url } = await startTestRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };
   const mutual = createTestRegistryAccess(url, { tls }, { registryKey: client.privateKey });
-  expect(await faultOf(mutual)).toBe('');
+  expect(await describeFailedSteps(mutual)).toBe('');
   // Consecutive requests reuse the connection.
   const handlers = createRemoteSchemaHandlers(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
-  expect(await faultOf(createTestRegistryAccess(url))).toMatch(
+  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(
     /signed by CN=Test authority, which is not trusted here .*add that authority to the registry’s certificates/,
   );
-  expect(await faultOf(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
+  expect(await describeFailedSteps(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
     /client certificate/,
   );
-  expect(await faultOf(createTestRegistryAccess(url, { tls }))).toContain('requires its private key');
-  expect(await faultOf(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
+  expect(await describeFailedSteps(createTestRegistryAccess(url, { tls }))).toContain('requires its private key');
+  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
 });
 
 test('the connection test names the setting to fix for each failure', async () => {
   const { url, stop } = await startTestRegistry();
-  expect(await faultOf(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
+  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
     `does not speak TLS. write ${url}`,
   );
-  expect(await faultOf(createTestRegistryAccess(url, { login: 'none' }))).toContain(
+  expect(await describeFailedSteps(createTestRegistryAccess(url, { login: 'none' }))).toContain(
     'requires a login. choose its login',
   );
-  expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
+  expect(await describeFailedSteps(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
     'check the account and the secret',
   );
-  expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: '' }))).toContain(
+  expect(await describeFailedSteps(createTestRegistryAccess(url, {}, { registryPassword: '' }))).toContain(
     'needs a user and a password',
   );
-  expect(await faultOf(createTestRegistryAccess('registry:8081'))).toContain('write http://host:port');
-  expect(await faultOf(createTestRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain(
+  expect(await describeFailedSteps(createTestRegistryAccess('registry:8081'))).toContain('write http://host:port');
+  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain(
     'in their own fields',
   );
   const shop = await serve(() => ({ status: 200, body: '<html>' }));
@@ -130,5 +135,5 @@ test('the connection test names the setting to fix for each failure', async () =
   expect(both.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
   expect(both[1]?.message).toContain('not as a schema registry');
   await stop();
-  expect(await faultOf(createTestRegistryAccess(url))).toMatch(/nothing listens on .* check the port/);
+  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(/nothing listens on .* check the port/);
 });

@@ -17,10 +17,10 @@ export class RemoteRegistryError extends ClusterError {
   readonly errorCode: number;
   /** Whether the response was not JSON, which suggests a proxy or a server that is not a registry. */
   readonly isNotJson: boolean;
-  constructor(errorCode: number, message: string, advice: string | null = null, isUnread = false) {
+  constructor(errorCode: number, message: string, advice: string | null = null, isBodyNotJson = false) {
     super(`REGISTRY_${errorCode}`, message, advice);
     this.errorCode = errorCode;
-    this.isNotJson = isUnread;
+    this.isNotJson = isBodyNotJson;
   }
 }
 
@@ -30,7 +30,7 @@ const timeoutMs = 10_000;
  * The timeout for write requests. It is longer than the read timeout, because a registry blocks writes while its
  * `_schemas` topic has no leader.
  */
-const changeTimeoutMs = 20_000;
+const writeTimeoutMs = 20_000;
 /** The response size limit. A page of a thousand schemas can be several megabytes. */
 const responseBytesMax = 64 * 1024 * 1024;
 /**
@@ -109,7 +109,7 @@ export class RegistryClient {
       url,
       method,
       bytesMax: responseBytesMax,
-      timeoutMs: method === 'GET' ? timeoutMs : changeTimeoutMs,
+      timeoutMs: method === 'GET' ? timeoutMs : writeTimeoutMs,
       headers: {
         accept: `${mediaType}, application/json`,
         ...this.#endpoint.headers,

@@ -73,8 +73,8 @@ function authorizationOf(
   if (login === 'none') return null;
   const secret = secrets.registryPassword ?? '';
   const needs = { basic: 'a user and a password', bearer: 'a token', oauth: 'a client id, its secret and a token URL' };
-  const isWhole = secret !== '' && (login === 'bearer' || user !== '') && (login !== 'oauth' || token?.url);
-  if (!isWhole) {
+  const hasAllCredentials = secret !== '' && (login === 'bearer' || user !== '') && (login !== 'oauth' || token?.url);
+  if (!hasAllCredentials) {
     const advice = 'fill it in, or choose no login';
     throw new ClusterError(`NO_${service.code}_LOGIN`, `the ${service.noun} needs ${needs[login]}`, advice);
   }

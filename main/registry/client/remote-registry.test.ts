@@ -114,15 +114,19 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
   const { url } = await startTestRegistry();
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
-  const ask = async (method: string, body?: object): Promise<unknown> => {
+  const requestConfig = async (method: string, body?: object): Promise<unknown> => {
     const headers = { authorization: 'Bearer my-token', 'content-type': 'application/json' };
     const sending = body === undefined ? {} : { body: JSON.stringify(body) };
     return (await fetch(`${url}/config/orders-value`, { method, headers, ...sending })).json();
   };
-  await ask('PUT', { compatibility: 'NONE', normalize: true, defaultMetadata: { properties: { owner: 'shop' } } });
+  await requestConfig('PUT', {
+    compatibility: 'NONE',
+    normalize: true,
+    defaultMetadata: { properties: { owner: 'shop' } },
+  });
   await handlers['schemas.setLevel']({ subject: 'orders-value', level: null });
   const left = { compatibilityLevel: 'BACKWARD', normalize: true, defaultMetadata: { properties: { owner: 'shop' } } };
-  expect(await ask('GET')).toEqual(left);
+  expect(await requestConfig('GET')).toEqual(left);
   // A subject that has other settings does not inherit the global compatibility level.
   await handlers['schemas.setLevel']({ subject: null, level: 'FULL' });
   const [row] = await handlers['schemas.rows']({ subjects: ['orders-value'] });

@@ -38,7 +38,7 @@ const checkedVersionsMax = 100;
  * Limits the lookups for a schema's "used by" list. Resolving a referencing schema's id to its subject and version
  * costs one request, so entries beyond this count show only the id.
  */
-const namedReferrersMax = 20;
+const referrerLookupsMax = 20;
 const concurrentRequestsMax = 8;
 /**
  * The time to live is short because a permanent deletion frees a version number, and on some registries an id, for a
@@ -202,7 +202,7 @@ export class RemoteRegistry {
     // Parsing fails if the credentials may not read a referenced subject. Return null in that case, because the
     // schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
-      this.#parsed(subject, await this.#version(subject, number)).catch((error: unknown) =>
+      this.#parseWithReferences(subject, await this.#version(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
       );
     const [schema, usedBy, parsed] = await Promise.all([
@@ -227,7 +227,7 @@ export class RemoteRegistry {
   async #check(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.check']> {
     let parsed: ParsedSchema;
     try {
-      parsed = await this.#parsed(sent.subject, sent);
+      parsed = await this.#parseWithReferences(sent.subject, sent);
     } catch (error) {
       if (!(error instanceof InvalidSchema)) throw error;
       const problem = `this is not a valid ${sent.kind} schema: ${error.message}`;
@@ -240,7 +240,7 @@ export class RemoteRegistry {
         .request('POST', pathOf(sent.subject), schemaRequestBody(sent))
         .then(parseRemoteSchema, nullIfNotFound),
       this.#conflict(sent, parsed),
-      this.#parsed(sent.subject, latest).catch(nullIfInvalid),
+      this.#parseWithReferences(sent.subject, latest).catch(nullIfInvalid),
     ]);
     const isSameKind = old !== null && old.type === parsed.type;
     const changes = isSameKind ? diffOutlines(old.outline(), parsed.outline()) : [];
@@ -261,7 +261,7 @@ export class RemoteRegistry {
     );
     if (conflict === null) return null;
     const version = await this.#version(sent.subject, conflict.version);
-    const old = await this.#parsed(sent.subject, version).catch(nullIfInvalid);
+    const old = await this.#parseWithReferences(sent.subject, version).catch(nullIfInvalid);
     const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(formatIncompatibility);
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
@@ -349,7 +349,7 @@ export class RemoteRegistry {
     const users = await mapInBatches(
       arrayOrEmpty(ids).filter((each) => typeof each === 'number'),
       async (id, index) => {
-        const subjectVersions = index < namedReferrersMax ? await this.#subjectVersionsOf(id) : [];
+        const subjectVersions = index < referrerLookupsMax ? await this.#subjectVersionsOf(id) : [];
         return subjectVersions.length === 0
           ? [`id ${id}`]
           : subjectVersions.map((each) => `${each.subject} v${each.version}`);
@@ -372,7 +372,7 @@ export class RemoteRegistry {
 
   async #fetchForEncoding(subject: string): Promise<SchemaOutputs['schemas.forWriting']> {
     const schema = await this.#version(subject, 'latest');
-    const parsed = await this.#parsed(subject, schema).catch((error: unknown) => {
+    const parsed = await this.#parseWithReferences(subject, schema).catch((error: unknown) => {
       if (!(error instanceof InvalidSchema)) throw error;
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
     });
@@ -407,7 +407,7 @@ export class RemoteRegistry {
       subjectVersions = await this.#subjectVersionsOf(id);
     const own = subjectVersions.find((each) => splitSubject(each.subject).subject === subject);
     const place = own ?? subjectVersions[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
-    const text = await this.#parsed(place.subject, schema).then(
+    const text = await this.#parseWithReferences(place.subject, schema).then(
       (parsed) => parsed.standalone(),
       (error: unknown) => {
         if (!(error instanceof InvalidSchema) && !isNotFound(error)) throw error;
@@ -423,7 +423,10 @@ export class RemoteRegistry {
   }
 
   /** Parses a remote schema together with its references. Throws InvalidSchema. */
-  async #parsed(subject: string, schema: Pick<RemoteSchema, 'kind' | 'text' | 'references'>): Promise<ParsedSchema> {
+  async #parseWithReferences(
+    subject: string,
+    schema: Pick<RemoteSchema, 'kind' | 'text' | 'references'>,
+  ): Promise<ParsedSchema> {
     const references = new Map<string, ResolvedReference>();
     await this.#collect(subject, schema.references, references);
     return parseSchema(schema.kind, schema.text, { references: [...references.values()], isNew: false });

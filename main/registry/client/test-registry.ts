@@ -37,7 +37,7 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
   }
   if (settings.login === 'oauth' && endpoint.authorization !== null) {
     const target = settings.token?.url ?? '';
-    const refused = await endpoint.authorization().then(() => null, clusterError);
+    const refused = await endpoint.authorization().then(() => null, messageOrRethrow);
     const advice = 'check the token URL, the client id, its secret and the scope of the registry';
     if (refused !== null) return report('registry-token', target, refused, advice);
     report('registry-token', target, `${target} issued a token`);
@@ -94,7 +94,7 @@ function attempt<Value>(make: () => Value): Value | ClusterError {
   }
 }
 
-function clusterError(error: unknown): string {
+function messageOrRethrow(error: unknown): string {
   if (error instanceof Error) return error.message;
   throw error;
 }

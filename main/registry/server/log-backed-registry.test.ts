@@ -63,15 +63,15 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
   isOver = true;
   await world.settle(registering, 60_000);
 
-  const anew = await world.settle(openRegistry(cluster), 30_000);
+  const reopened = await world.settle(openRegistry(cluster), 30_000);
   expect(acknowledged.size).toBeGreaterThan(20);
   for (const [number, id] of acknowledged) {
-    expect(anew.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
+    expect(reopened.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
   }
   // The registry that made the writes must have the same state as a new registry that replayed the log.
   const all = (each: LogBackedRegistry) =>
     each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
-  expect(all(anew)).toEqual(all(logged));
+  expect(all(reopened)).toEqual(all(logged));
 });
 
 test("waits for a new leader's high watermark to catch up before it replays the log", async () => {

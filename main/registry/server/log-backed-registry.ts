@@ -39,10 +39,10 @@ export class LogBackedRegistry {
    * RegistryError if the request is rejected or the cluster does not confirm the write in time.
    */
   write<Result>(decide: () => WriteDecision<Result>): Promise<Result> {
-    let isLate = false;
+    let hasTimedOut = false;
     const written = this.#last.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
-      if (isLate) return null;
+      if (hasTimedOut) return null;
       const { records, answer: result } = decide();
       if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
       return { answer: result };
@@ -50,7 +50,7 @@ export class LogBackedRegistry {
     this.#last = written.catch(() => undefined);
     return new Promise((resolve, reject) => {
       const timer = this.#clock.at(this.#clock.monotonicMs() + writeTimeoutMs, () => {
-        isLate = true;
+        hasTimedOut = true;
         const message = 'the cluster did not confirm the change in time. It may still be written: retry the request';
         reject(new RegistryError('storeTimedOut', message));
       });

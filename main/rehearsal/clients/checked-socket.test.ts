@@ -35,8 +35,11 @@ test.each([
 });
 
 test('withholds a partial response, which kafkajs would prepend to the data of its next connection', async () => {
-  const whole = '00000006000000070001';
-  expect(await received(Buffer.from(`${whole}0000000800000008`, 'hex'))).toEqual({ data: whole, error: null });
+  const completeResponse = '00000006000000070001';
+  expect(await received(Buffer.from(`${completeResponse}0000000800000008`, 'hex'))).toEqual({
+    data: completeResponse,
+    error: null,
+  });
 });
 
 test('emits valid responses unchanged', async () => {

@@ -31,7 +31,7 @@ export class CopierLoad {
   /**
    * The `partition offset` of every input record that has been processed, to detect records that are processed twice.
    */
-  readonly #worked = new Set<string>();
+  readonly #processedInputs = new Set<string>();
   #workedAgain = 0;
   /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
@@ -71,8 +71,8 @@ export class CopierLoad {
       worked: (partition, offsets) => {
         for (const offset of offsets) {
           const record = `${partition} ${offset}`;
-          if (this.#worked.has(record)) this.#workedAgain += 1;
-          this.#worked.add(record);
+          if (this.#processedInputs.has(record)) this.#workedAgain += 1;
+          this.#processedInputs.add(record);
         }
       },
     });

@@ -70,13 +70,13 @@ export class Copier {
   readonly #positions = new Map<number, number>();
   readonly #transactions: TransactionalProducer;
   #state: 'running' | 'stopping' | 'ended' = 'running';
-  #dieBetween = false;
-  #freezeBetween = false;
+  #isCrashRequested = false;
+  #isFreezeRequested = false;
   #thaw: (() => void) | null = null;
   #isFrozen = false;
   #done: Promise<void> = Promise.resolve();
   /** The input partitions that were read to their end since `beginDrain` was called. */
-  #seenEmpty = new Set<number>();
+  #drainedPartitions = new Set<number>();
 
   constructor(options: CopierOptions) {
     this.#options = options;
@@ -125,7 +125,7 @@ export class Copier {
 
   /** Crashes the process the next time it has done only one of writing and committing. Resolves when it has ended. */
   async crash(): Promise<void> {
-    this.#dieBetween = true;
+    this.#isCrashRequested = true;
     await this.#done;
   }
 
@@ -134,7 +134,7 @@ export class Copier {
    * committing.
    */
   async freeze(): Promise<void> {
-    this.#freezeBetween = true;
+    this.#isFreezeRequested = true;
     while (!this.#isFrozen && this.#state === 'running') await pause(this.#options.runtime.clock, idleMs);
   }
 
@@ -151,12 +151,12 @@ export class Copier {
 
   /** Resets `isDrained`, so that only partitions found empty from now on count. */
   beginDrain(): void {
-    this.#seenEmpty = new Set();
+    this.#drainedPartitions = new Set();
   }
 
   get isDrained(): boolean {
     const count = this.#client.topic(this.#options.from)?.partitions.length ?? 0;
-    return count > 0 && this.#seenEmpty.size === count;
+    return count > 0 && this.#drainedPartitions.size === count;
   }
 
   async #run(): Promise<void> {
@@ -215,7 +215,7 @@ export class Copier {
       if (this.#state !== 'running') return any;
       const copyBatch = await this.#read(partition);
       if (copyBatch === null) {
-        this.#seenEmpty.add(partition);
+        this.#drainedPartitions.add(partition);
         continue;
       }
       any = true;
@@ -284,12 +284,12 @@ export class Copier {
    * does them.
    */
   async #betweenWrites(): Promise<void> {
-    if (this.#dieBetween) {
+    if (this.#isCrashRequested) {
       this.#addMark('crashed', 'crashed between its two writes');
       throw new Ended();
     }
-    if (!this.#freezeBetween) return;
-    this.#freezeBetween = false;
+    if (!this.#isFreezeRequested) return;
+    this.#isFreezeRequested = false;
     this.#addMark('frozen', 'frozen between its two writes');
     this.#isFrozen = true;
     await new Promise<void>((resolve) => (this.#thaw = resolve));
@@ -301,7 +301,7 @@ export class Copier {
   #copiesOf({ partition, offsets }: CopyBatch) {
     const { from, to, runtime } = this.#options;
     const index = partition % Math.max(1, this.#client.topic(to)?.partitions.length ?? 1);
-    const values = offsets.map((offset) => copyName(from, partition, offset));
+    const values = offsets.map((offset) => outputValue(from, partition, offset));
     return { index, values, timestamp: runtime.clock.wallMs() };
   }
 
@@ -384,7 +384,7 @@ export class Copier {
  * Returns the value of an output record, which names the topic, partition and offset of its input record. No drill
  * producer writes values of this form.
  */
-function copyName(topic: string, partition: number, offset: number): Buffer {
+function outputValue(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);
 }
 

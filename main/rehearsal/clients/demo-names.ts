@@ -17,8 +17,8 @@ const fallbackDemoNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-bill
  * The field names of a demo record's JSON value, in order. They are used to recognize a topic that an earlier demo
  * wrote.
  */
-const members = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
-export type DemoOrder = Readonly<Record<(typeof members)[number], number | string>>;
+const orderFieldNames = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
+export type DemoOrder = Readonly<Record<(typeof orderFieldNames)[number], number | string>>;
 
 type Group = Pick<GroupView, 'groupId' | 'partitions'>;
 
@@ -67,7 +67,7 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
 function isDemoValue(value: string | null): boolean {
   try {
     const order = JSON.parse(Buffer.from(value ?? '', 'base64').toString()) as object | null;
-    return Object.keys(order ?? {}).join() === members.join();
+    return Object.keys(order ?? {}).join() === orderFieldNames.join();
   } catch {
     return false;
   }

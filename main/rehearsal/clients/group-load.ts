@@ -87,7 +87,7 @@ export class GroupLoad {
    * The number of generations that the group needed to form, which do not count as rebalances. Null until
    * `countFromNow` sets it.
    */
-  #formed: number | null = null;
+  #generationsAtFormation: number | null = null;
 
   get partitionsUnowned(): number {
     return this.#unowned.size;
@@ -111,7 +111,7 @@ export class GroupLoad {
 
   /** The number of rebalances since the group formed. */
   get rebalances(): number {
-    return Math.max(0, this.#generations.size - (this.#formed ?? 1));
+    return Math.max(0, this.#generations.size - (this.#generationsAtFormation ?? 1));
   }
 
   /**
@@ -119,8 +119,8 @@ export class GroupLoad {
    * Only the first call has an effect.
    */
   countFromNow(): void {
-    if (this.#formed !== null) return;
-    this.#formed = Math.max(1, this.#generations.size);
+    if (this.#generationsAtFormation !== null) return;
+    this.#generationsAtFormation = Math.max(1, this.#generations.size);
     this.#partitionsMoved = 0;
     this.#unownedMs = 0;
     this.unownedTotalMs = 0;

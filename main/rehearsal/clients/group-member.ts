@@ -123,7 +123,7 @@ export class GroupMember {
     const { clock } = this.#options.runtime;
     while (this.#state === 'running') {
       try {
-        if (this.#isPollLate) await this.#leaveLate();
+        if (this.#isPollLate) await this.#leaveAfterPollTimeout();
         if (this.#awaitsPoll) await pause(clock, retryMs);
         else await this.#membership.step();
         await this.#assignment.commitWhenDue();
@@ -152,7 +152,7 @@ export class GroupMember {
   }
 
   /** Leaves the group when max.poll.interval.ms is exceeded, as the Java consumer's heartbeat thread does. */
-  async #leaveLate(): Promise<void> {
+  async #leaveAfterPollTimeout(): Promise<void> {
     this.#awaitsPoll = true;
     this.#assignment.drop();
     await this.#membership.leave().catch(() => undefined);

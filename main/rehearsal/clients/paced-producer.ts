@@ -172,9 +172,9 @@ export class PacedProducer {
   /** Whether any record sent at or after `sinceMs` has been acknowledged. */
   acknowledgedSince(sinceMs: number): boolean {
     for (let index = this.sentRecords.length - 1; index >= 0; index--) {
-      const sending = this.sentRecords[index];
-      if (sending === undefined || sending.sentMs < sinceMs) return false;
-      if (sending.outcome === 'acknowledged') return true;
+      const sentRecord = this.sentRecords[index];
+      if (sentRecord === undefined || sentRecord.sentMs < sinceMs) return false;
+      if (sentRecord.outcome === 'acknowledged') return true;
     }
     return false;
   }
@@ -227,7 +227,7 @@ export class PacedProducer {
     const value = Buffer.from(formatRecordName(name).padEnd(plan.valueBytes, '.'), 'latin1');
     const sentMs = this.#nowMs;
     const key = this.#nextKey();
-    const sending: SentRecord = {
+    const sentRecord: SentRecord = {
       number,
       key: key === null ? null : keyWithoutSuffix(key),
       partition: -1,
@@ -241,25 +241,25 @@ export class PacedProducer {
     };
     const isTaken = this.#producer.send({ topic, key, value }, (outcome) => {
       const atMs = this.#nowMs;
-      sending.endMs = atMs;
-      sending.partition = outcome.partition;
-      sending.outcome = outcome.type;
-      sending.attempts = outcome.attempts;
+      sentRecord.endMs = atMs;
+      sentRecord.partition = outcome.partition;
+      sentRecord.outcome = outcome.type;
+      sentRecord.attempts = outcome.attempts;
       const eventFields = { ...name, topic, partition: outcome.partition, atMs };
       if (outcome.type === 'acknowledged') {
         this.#acknowledged += 1;
         this.#recentLatencies.push(atMs - sentMs);
-        sending.offset = outcome.offset < 0 ? null : outcome.offset;
-        history.push({ type: 'acknowledged', ...eventFields, offset: sending.offset, leader: null });
+        sentRecord.offset = outcome.offset < 0 ? null : outcome.offset;
+        history.push({ type: 'acknowledged', ...eventFields, offset: sentRecord.offset, leader: null });
       } else {
         this.#failed += 1;
-        sending.error = outcome.error;
-        sending.isRefused = !outcome.mayBeWritten;
+        sentRecord.error = outcome.error;
+        sentRecord.isRefused = !outcome.mayBeWritten;
         history.push({ type: 'failed', ...eventFields, error: outcome.error, isRefused: !outcome.mayBeWritten });
       }
     });
     if (!isTaken) return false;
-    this.sentRecords.push(sending);
+    this.sentRecords.push(sentRecord);
     return true;
   }
 

@@ -59,13 +59,13 @@ it('sends to the new leader as soon as metadata names it, ignoring any pending b
   await world.runFor(850);
   elect(2, 4);
   await world.runUntil(() => second.log.length > 0, 5000);
-  const askedAtMs = second.metadataAskedAtMs.filter((atMs) => atMs >= killedAtMs);
+  const requestedAtMs = second.metadataAskedAtMs.filter((atMs) => atMs >= killedAtMs);
   const learnt = events.find((event) => event.type === 'refreshed' && event.isNew);
   const decidedMs = second.log[0]?.atMs ?? 0;
   // The first batch reaches the new leader within one round trip, without waiting for any backoff.
   expect(decidedMs - (learnt?.atMs ?? 0)).toBeLessThan(20);
   // Metadata is requested immediately, then after 100, 200, 400 ms and so on (±20 %) while it is unchanged.
-  const waits = askedAtMs.slice(1, 5).map((atMs, index) => atMs - (askedAtMs[index] ?? 0));
+  const waits = requestedAtMs.slice(1, 5).map((atMs, index) => atMs - (requestedAtMs[index] ?? 0));
   expect(waits).toHaveLength(4);
   for (const [index, waited] of waits.entries()) {
     expect(waited).toBeGreaterThanOrEqual(79 * 2 ** index);

@@ -129,7 +129,7 @@ export function findProducerPreset(name: string): ProducerPreset | null {
 }
 
 /** The name of each setting in producer.properties. */
-export const propertyNames: Readonly<Record<ProducerSettingName, string>> = {
+export const producerPropertyNames: Readonly<Record<ProducerSettingName, string>> = {
   acks: 'acks',
   enableIdempotence: 'enable.idempotence',
   retries: 'retries',

@@ -345,12 +345,12 @@ describe('deleted records, compaction and group ownership', () => {
   });
 
   it('reports a partition that a coordinator assigns while another member still holds it', () => {
-    const place = { ...orders, group: 'g', coordinator: 1 };
+    const groupPartition = { ...orders, group: 'g', coordinator: 1 };
     const owned = (member: string, epoch: number, atMs: number): HistoryEvent => {
-      return { type: 'owned', atMs, ...place, member, epoch };
+      return { type: 'owned', atMs, ...groupPartition, member, epoch };
     };
     const held = (member: string, startMs: number, coordinator = 1): HistoryEvent => {
-      return { type: 'held', startMs, atMs: startMs + 1, ...place, member, coordinator };
+      return { type: 'held', startMs, atMs: startMs + 1, ...groupPartition, member, coordinator };
     };
     const given = [owned('a', 1, 1), owned('b', 2, 5)];
     expect(rules(history([...given, held('a', 4), held('b', 7)], log()))).toEqual([]);

@@ -18,7 +18,7 @@ import type {
 } from './history.ts';
 import { checkDeletionCompactionAndOwnership } from './check-topics.ts';
 import { checkTransactions } from './check-transactions.ts';
-import { isLossExcused, classifyLoss, type LossClassification } from './loss-excuse.ts';
+import { isLossPermitted, classifyLoss, type LossClassification } from './loss-excuse.ts';
 
 export const violationCountMax = 100;
 
@@ -138,8 +138,10 @@ class HistoryCheck {
   // Checks each acknowledgement and rejection against the final log.
 
   #checkSendOutcomes(): void {
-    const answered = this.#history.events.filter((event) => event.type === 'acknowledged' || event.type === 'failed');
-    for (const [key, events] of groupBy(answered, keyOf)) {
+    const sendOutcomes = this.#history.events.filter(
+      (event) => event.type === 'acknowledged' || event.type === 'failed',
+    );
+    for (const [key, events] of groupBy(sendOutcomes, keyOf)) {
       const log = this.#logs.get(key) ?? null;
       const byName = groupBy(log?.records ?? [], nameOf);
       const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
@@ -198,8 +200,8 @@ class HistoryCheck {
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
     const key = keyOf(event);
-    const then = this.#history.inSync.findLast((fact) => keyOf(fact) === key && fact.atMs <= event.atMs);
-    return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (then?.leaderEpoch ?? -1));
+    const snapshotAtAck = this.#history.inSync.findLast((fact) => keyOf(fact) === key && fact.atMs <= event.atMs);
+    return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (snapshotAtAck?.leaderEpoch ?? -1));
   }
 
   #classifyLossOf(event: HistoryEventOfType<'acknowledged'>): LossClassification {
@@ -255,7 +257,7 @@ class HistoryCheck {
         const stored = final.get(offset);
         if (stored === name || offset < log.logStartOffset) continue;
         if (log.isCompacted && stored === undefined) continue;
-        if (isLossExcused({ ...partitionOf(log), atMs, leaderEpoch }, this.#history)) continue;
+        if (isLossPermitted({ ...partitionOf(log), atMs, leaderEpoch }, this.#history)) continue;
         this.#violation(
           'read-changed',
           log,
@@ -289,7 +291,7 @@ class HistoryCheck {
       const known = seen.get(record.offset);
       if (known !== undefined && known.name !== name) {
         const { atMs, leaderEpoch } = known;
-        if (!isLossExcused({ ...partitionOf(event), atMs, leaderEpoch }, this.#history)) {
+        if (!isLossPermitted({ ...partitionOf(event), atMs, leaderEpoch }, this.#history)) {
           const what = `offset ${record.offset} was read as ${known.name}, then as ${name} by ${event.reader}`;
           this.#violation('read-changed', event, what);
         }
@@ -338,7 +340,7 @@ class HistoryCheck {
         const isBelow = bound !== undefined && (event.offset ?? -1) < bound.offset;
         // The group's partition of `__consumer_offsets`, or null if it is unknown.
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
-        if (isBelow && !isLossExcused({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
+        if (isBelow && !isLossPermitted({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
           const verb = event.type === 'committed' ? 'committed' : 'fetched';
           const what = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
           this.#violation('commit-fell', event, what);

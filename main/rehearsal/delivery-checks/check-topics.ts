@@ -4,7 +4,7 @@
 // - A partition is never assigned to two members in one epoch, or while another member holds it (KIP-848).
 
 import type { HistoryEventOfType, FinalLog, ClientHistory, ReportViolation } from './history.ts';
-import { isLossExcused } from './loss-excuse.ts';
+import { isLossPermitted } from './loss-excuse.ts';
 
 type TopicPartition = { readonly topic: string; readonly partition: number };
 
@@ -35,7 +35,7 @@ function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
       (each) => each.atMs < startMs && each.lowWatermark > logStartOffset && tookPartInDeletion(event, each, history),
     );
     if (bound === undefined) continue;
-    if (isLossExcused({ topic: event.topic, partition: event.partition, atMs: bound.startMs }, history)) continue;
+    if (isLossPermitted({ topic: event.topic, partition: event.partition, atMs: bound.startMs }, history)) continue;
     const what = `records below ${bound.lowWatermark} were deleted; broker ${event.leader ?? '?'} reports log start offset ${logStartOffset}`;
     report('log-start-fell', event, what);
   }
@@ -51,9 +51,13 @@ function tookPartInDeletion(
   deleted: HistoryEventOfType<'recordsDeleted'>,
   { inSync }: ClientHistory,
 ): boolean {
-  const then = inSync.findLast((fact) => partitionKey(fact) === partitionKey(deleted) && fact.atMs <= deleted.startMs);
-  if (then === undefined || leader === null) return true;
-  return then.inSyncReplicas.includes(leader) && then.eligibleOnly?.includes(leader) !== true;
+  const snapshotAtDeletion = inSync.findLast(
+    (fact) => partitionKey(fact) === partitionKey(deleted) && fact.atMs <= deleted.startMs,
+  );
+  if (snapshotAtDeletion === undefined || leader === null) return true;
+  return (
+    snapshotAtDeletion.inSyncReplicas.includes(leader) && snapshotAtDeletion.eligibleOnly?.includes(leader) !== true
+  );
 }
 
 /** Checks that each key's latest acknowledged record, or a newer one, is in the log. */
@@ -62,17 +66,17 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolatio
   for (const { key, offset } of log.records) {
     if (key !== undefined) newest.set(key, Math.max(offset, newest.get(key) ?? -1));
   }
-  const promised = new Map<string, HistoryEventOfType<'acknowledged'>>();
+  const latestAcknowledged = new Map<string, HistoryEventOfType<'acknowledged'>>();
   const acks = new Map(history.producers.map((each) => [each.producer, each.acks]));
   for (const event of history.events) {
     if (event.type !== 'acknowledged' || event.key === undefined || partitionKey(event) !== partitionKey(log)) continue;
     if (event.offset === null || acks.get(event.producer) !== 'all') continue;
-    if (event.offset > (promised.get(event.key)?.offset ?? -1)) promised.set(event.key, event);
+    if (event.offset > (latestAcknowledged.get(event.key)?.offset ?? -1)) latestAcknowledged.set(event.key, event);
   }
-  for (const [key, event] of promised) {
+  for (const [key, event] of latestAcknowledged) {
     if (event.offset === null || (newest.get(key) ?? -1) >= event.offset) continue;
     const write = { topic: log.topic, partition: log.partition, atMs: event.startMs ?? event.atMs };
-    if (isLossExcused(write, history)) continue;
+    if (isLossPermitted(write, history)) continue;
     const newestOffset = newest.get(key);
     const what = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${newestOffset ?? 'none'}`;
     report('latest-of-key-lost', log, what);
@@ -92,7 +96,7 @@ function checkOwners(history: ClientHistory, report: ReportViolation): void {
       continue;
     }
     const partition = history.groupPartitions?.get(event.group) ?? null;
-    if (isLossExcused({ topic: offsetsTopic, partition, atMs: known.atMs }, history)) continue;
+    if (isLossPermitted({ topic: offsetsTopic, partition, atMs: known.atMs }, history)) continue;
     report(
       'owned-twice',
       event,
@@ -128,7 +132,7 @@ function checkHolders(history: ClientHistory, report: ReportViolation): void {
     const owner = owners.get(`${event.group} ${partitionKey(event)}`)?.findLast((each) => each.atMs <= event.startMs);
     if (owner === undefined || owner.member === event.member || owner.coordinator !== event.coordinator) continue;
     const partition = history.groupPartitions?.get(event.group) ?? null;
-    if (isLossExcused({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;
+    if (isLossPermitted({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;
     const what = `${owner.member} was assigned it in epoch ${owner.epoch} of ${event.group} while ${event.member} held it`;
     report('given-while-held', event, what);
   }

@@ -51,7 +51,7 @@ const log = (partition: number, records: StoredRecord[], committed = records): F
   records,
   committed,
 });
-const told = (offset: number): HistoryEvent => ({
+const offsetFetch = (offset: number): HistoryEvent => ({
   type: 'committedRead',
   startMs: 8,
   atMs: 9,
@@ -115,14 +115,14 @@ const soundLogs = [
 ];
 
 it('reports no violations for a valid history, and counts its transactions', () => {
-  const report = checkHistory(history([...sound, read(3, [stored(0, 0)]), read(6, []), told(3)], soundLogs));
+  const report = checkHistory(history([...sound, read(3, [stored(0, 0)]), read(6, []), offsetFetch(3)], soundLogs));
   expect(report.violations).toEqual([]);
   expect(report.counts.transactions).toEqual({ committed: 1, aborted: 1, unknown: 1 });
 });
 
 describe('violations', () => {
-  const [whole] = sound;
-  const events = whole === undefined ? [] : [whole];
+  const [committedTransaction] = sound;
+  const events = committedTransaction === undefined ? [] : [committedTransaction];
   const breaches: [HistoryRule, string, ClientHistory][] = [
     ['transaction-torn', 'one of its partitions lacks it', history(events, [log(0, [stored(0, 0)]), log(1, [])])],
     [
@@ -145,19 +145,19 @@ describe('violations', () => {
       'copied-twice',
       'an input of two committed transactions',
       history(
-        [transaction('committed', [copy(0, 0)], 1), transaction('committed', [copy(1, 0)], 1), told(1)],
+        [transaction('committed', [copy(0, 0)], 1), transaction('committed', [copy(1, 0)], 1), offsetFetch(1)],
         [log(0, [stored(0, 0), stored(2, 1)])],
       ),
     ],
     [
       'offsets-apart',
       'the offset moved without the copy',
-      history([transaction('committed', [copy(0, 0)], 1), told(2)], [log(0, [stored(0, 0)])]),
+      history([transaction('committed', [copy(0, 0)], 1), offsetFetch(2)], [log(0, [stored(0, 0)])]),
     ],
     [
       'offsets-apart',
       'the copy is there without the offset',
-      history([transaction('committed', [copy(0, 0)], 1), told(0)], [log(0, [stored(0, 0)])]),
+      history([transaction('committed', [copy(0, 0)], 1), offsetFetch(0)], [log(0, [stored(0, 0)])]),
     ],
     ['epoch-given-twice', 'to another instance', history([given('copier', true), given('next', true)], soundLogs)],
     [

@@ -11,7 +11,7 @@ import type {
   TransactionEvent,
   TransactionRecord,
 } from './history.ts';
-import { isLossExcused, mayHaveLostRecords } from './loss-excuse.ts';
+import { isLossPermitted, mayHaveLostRecords } from './loss-excuse.ts';
 
 type TopicPartition = { readonly topic: string; readonly partition: number };
 
@@ -57,7 +57,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   }
   if (gone === undefined) return;
   const isExcused = missing.every(({ topic, partition }) =>
-    isLossExcused({ topic, partition, atMs: event.startMs }, history),
+    isLossPermitted({ topic, partition, atMs: event.startMs }, history),
   );
   // Missing records are not a violation if Kafka permits their loss, or if the coordinator may have lost its decision
   // to commit.

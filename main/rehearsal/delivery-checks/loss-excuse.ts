@@ -33,7 +33,7 @@ export type LossClassification =
 type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
 type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
 
-export function isLossExcused(write: GuaranteedWrite, facts: Facts): boolean {
+export function isLossPermitted(write: GuaranteedWrite, facts: Facts): boolean {
   return classifyLoss(write, facts) !== 'broken-promise';
 }
 
@@ -51,13 +51,13 @@ export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassifi
   if (uncleanTopics.includes(write.topic) && newer.some((fact) => fact.isUnclean === true)) return 'unclean-election';
   const areComplete = facts.uncleanEnds !== undefined;
   if (areAllDisksLost(isrAtWrite, inOrder(write, later, diskLosses), areComplete)) return 'no-disk-left';
-  if (areComplete && isGivenUp(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'given-up';
+  if (areComplete && isPermittedByKip966(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'given-up';
   return 'broken-promise';
 }
 
 /** Whether any partition of the topic could at some time have lost records in a way that Kafka permits. */
 export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
-  const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossExcused({ topic, partition, atMs }, facts);
+  const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossPermitted({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
@@ -94,7 +94,7 @@ function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areCom
  * hold the record, until they register after an unclean shutdown. The loss is permitted if an unclean election took
  * place after the last trusted replica had shut down uncleanly.
  */
-function isGivenUp(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
+function isPermittedByKip966(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(isrAtWrite.inSyncReplicas);
   for (const { fact, end } of steps) {
     if (end !== null) trusted.delete(end.broker);

@@ -1,7 +1,7 @@
 // The schemas of programs in a drill file and of the `disturb` step.
 
 import * as v from 'valibot';
-import { disturbances } from '../../contract/probe-views.ts';
+import { probeFaultKinds } from '../../contract/probe-views.ts';
 import { portSchema, recordIdKinds } from '../../contract/program-settings.ts';
 
 const text = v.pipe(v.string(), v.minLength(1));
@@ -54,7 +54,7 @@ export const programSchema = v.strictObject({
 
 export const disturbSchema = v.strictObject({
   program: text,
-  by: v.picklist(disturbances),
+  by: v.picklist(probeFaultKinds),
   when: v.picklist(['before', 'after']),
   /** Kafka's name of the request, like OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),

@@ -18,7 +18,7 @@ import {
   explainSetting,
   findProducerPreset,
   presets,
-  propertyNames,
+  producerPropertyNames,
   type ProducerPreset,
   type ProducerSettingName,
 } from '../clients/producer-presets.ts';
@@ -185,8 +185,8 @@ function presetView(preset: ProducerPreset): ProducerPresetView {
     title,
     isSafe,
     summary,
-    settings: (Object.keys(propertyNames) as ProducerSettingName[]).map((setting) => ({
-      name: propertyNames[setting],
+    settings: (Object.keys(producerPropertyNames) as ProducerSettingName[]).map((setting) => ({
+      name: producerPropertyNames[setting],
       value: String(settings[setting]),
       sentence: explainSetting(setting, settings),
     })),

@@ -1,6 +1,6 @@
 // Reconstructs what happened to one lost record, from the time it was sent until the fault was injected.
 
-import type { LostRecordStory, RecordOutcome } from '../../contract/probe-views.ts';
+import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/record-feed.ts';
 
 type StoryEvidence = {
@@ -19,7 +19,7 @@ type StoryEvidence = {
  * Builds the timeline of one lost record. It prefers a record whose offset was committed before the fault, because that
  * is the clearest case.
  */
-export function buildRecordStory({ lost, records, committedMs, disturbedMs }: StoryEvidence): LostRecordStory | null {
+export function buildRecordStory({ lost, records, committedMs, disturbedMs }: StoryEvidence): LostRecordHistory | null {
   const stories = lost.flatMap(({ id, copies }) => {
     const record = records.get(id);
     if (record === undefined) return [];

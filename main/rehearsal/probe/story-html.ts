@@ -1,6 +1,6 @@
 // Draws the timeline of one lost record as a row of steps.
 
-import type { LostRecordStory, ProbeMoment } from '../../contract/probe-views.ts';
+import type { LostRecordHistory, ProbeMoment } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { formatDuration } from '../timeline/format.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
@@ -20,7 +20,7 @@ export const storyStyle = `
 .story .missing{border-top-color:transparent}.story .missing::before{border:2px solid var(--bad);background:var(--bg)}
 @media(max-width:640px){.story{display:block}.story li{padding-bottom:12px}}`;
 
-export function renderRecordStory(story: LostRecordStory, moment: ProbeMoment): string {
+export function renderRecordStory(story: LostRecordHistory, moment: ProbeMoment): string {
   const items = listSteps(story, moment).map(({ title, detail, afterMs, kind }) => {
     const time =
       afterMs === null
@@ -31,7 +31,7 @@ export function renderRecordStory(story: LostRecordStory, moment: ProbeMoment): 
   return `<h2>Story of a lost record</h2><p><code>${text(story.id)}</code></p><ol class="story">${items.join('')}</ol>`;
 }
 
-function listSteps(story: LostRecordStory, moment: ProbeMoment): readonly StoryStep[] {
+function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly StoryStep[] {
   const { topic, partition, offset, copies, committedAfterMs, disturbedAfterMs } = story;
   const step = (
     title: string,

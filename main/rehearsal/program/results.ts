@@ -7,7 +7,7 @@ import { compileValueExpression, type FilterScope } from '../../cluster/messages
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
-import { SchemaCache, type SchemaSource } from '../../cluster/messages/schema-cache.ts';
+import { SchemaCache, type SchemaRegistryProvider } from '../../cluster/messages/schema-cache.ts';
 import type { RawMessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -36,7 +36,7 @@ export type ProgramResultsOptions = {
   readonly clock: Clock;
   readonly plan: Pick<ProgramPlan, 'outputs' | 'match' | 'check'>;
   readonly commands: Pick<HelperCommands, 'run'>;
-  readonly registry: SchemaSource;
+  readonly registry: SchemaRegistryProvider;
   /** Returns the id of the input record that has this id or key, or null if there is none. */
   readonly findId: (text: string) => string | null;
 };

@@ -3,7 +3,7 @@
 import type { Bridge } from '../../../main/contract/contract.ts';
 import {
   messagesLimitMax,
-  wholeRecordBytes,
+  untruncatedPreviewBytes,
   type MessageView,
   type PartitionOffset,
   type ReadGap,
@@ -151,7 +151,7 @@ async function* readRangeInBatches(bridge: Bridge, range: ExportRange): AsyncGen
       limit: messagesLimitMax,
       scanMax,
       waitMs: 0,
-      previewBytes: wholeRecordBytes,
+      previewBytes: untruncatedPreviewBytes,
       omitVerbatim: true,
     });
     yield { ...response, messages: mergeMessagesInLogOrder(response.messages) };

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { CompactionRecord, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { CompactionPreviewRecord, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
@@ -175,7 +175,7 @@
     },
   ]);
 
-  const fateWords: Readonly<Record<CompactionRecord['fate'], string>> = {
+  const fateWords: Readonly<Record<CompactionPreviewRecord['fate'], string>> = {
     stays: 'stays',
     superseded: 'removed',
     tombstone: 'tombstone, kept for now',
@@ -207,7 +207,7 @@
     if (expiresAtMs === null) return configs.deletes ? 'no limit' : 'only compaction';
     return `${until(expiresAtMs)}${segment.isActive ? ', closed first' : ''}`;
   }
-  const recordColumns = $derived<readonly Column<CompactionRecord>[]>([
+  const recordColumns = $derived<readonly Column<CompactionPreviewRecord>[]>([
     { id: 'offset', label: 'Offset', width: 76, align: 'end', text: (row) => formatCount(row.offset) },
     { id: 'key', label: 'Key', width: 100, grow: true, mono: true, text: (row) => row.key ?? 'null' },
     {

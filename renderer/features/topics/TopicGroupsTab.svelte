@@ -1,6 +1,6 @@
 <!-- The consumer groups that have offsets in a topic. -->
 <script lang="ts">
-  import { isLagMissing, groupReadOffset, sumKnownLag } from '../../../main/contract/lag-views.ts';
+  import { hasUnknownLag, groupReadOffset, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
@@ -14,7 +14,7 @@
   const own = (group: GroupView) => group.partitions.filter((partition) => partition.topic === topic);
   const lagOf = (group: GroupView): number | null => sumKnownLag({ partitions: own(group) });
   const lagTextOf = (group: GroupView): string =>
-    lagText({ partitions: own(group), totalLag: own(group).some(isLagMissing) ? null : lagOf(group) });
+    lagText({ partitions: own(group), totalLag: own(group).some(hasUnknownLag) ? null : lagOf(group) });
 
   const columns: readonly Column<GroupView>[] = [
     {

@@ -1,7 +1,7 @@
 <!-- Edits and tests a cluster's Kafka Connect addresses, login and certificates. Changes apply immediately. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ConnectCheck } from '../../../main/contract/connect-views.ts';
+  import type { ConnectWorkerTestResult } from '../../../main/contract/connect-views.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
@@ -32,7 +32,7 @@
   const isRemoval = $derived(settings === null && connect !== undefined);
   let refusal = $state.raw<ErrorResponse | null>(null);
 
-  const test = new RequestState<readonly ConnectCheck[]>();
+  const test = new RequestState<readonly ConnectWorkerTestResult[]>();
   let tested = $state.raw<unknown>(null);
   const input = $derived(settings && { id, settings, secrets });
   const checks = $derived(tested === input ? (test.value ?? []) : []);

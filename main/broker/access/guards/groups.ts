@@ -42,7 +42,7 @@ export function mayDescribeTopics(access: AccessControl, context: GuardContext, 
   return true;
 }
 
-function coordinatorRefusal(
+function coordinatorAuthorizationError(
   access: AccessControl,
   context: GuardContext,
   keyType: number,
@@ -64,10 +64,11 @@ function coordinatorRefusal(
 const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, request, serve) => {
   const keyType = context.apiVersion < keyTypesFrom ? CoordinatorType.GROUP : request.keyType;
   if (context.apiVersion < severalKeysFrom) {
-    const refusal = coordinatorRefusal(access, context, keyType, request.key);
+    const refusal = coordinatorAuthorizationError(access, context, keyType, request.key);
     return refusal === null ? serve(request) : { ...refusal, ...noCoordinator };
   }
-  const refusalOf = (key: string): AuthorizationError | null => coordinatorRefusal(access, context, keyType, key);
+  const refusalOf = (key: string): AuthorizationError | null =>
+    coordinatorAuthorizationError(access, context, keyType, key);
   const { allowed, refused } = splitByAuthorization(request.coordinatorKeys, (key) => refusalOf(key) === null);
   if (refused.length === 0) return serve(request);
   const failed = refused.map((key) => ({

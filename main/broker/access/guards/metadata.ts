@@ -73,7 +73,7 @@ function authorizeTopics(
 ): { readonly allowed: RequestedTopic[]; readonly refused: MetadataTopic[] } {
   const allowed: RequestedTopic[] = [];
   const refused = new Map<string, MetadataTopic>();
-  const createsMissing = allowsCreation && access.createsTopics && !access.cluster(context, AclOperation.CREATE);
+  const needsTopicCreateAcl = allowsCreation && access.createsTopics && !access.cluster(context, AclOperation.CREATE);
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
@@ -83,7 +83,7 @@ function authorizeTopics(
       // Return only the topic name or the topic id, whichever the client sent, so that the response does not reveal
       // which name belongs to which id.
       refused.set(name, { errorCode, name: byId ? null : name, topicId: byId ? topic.topicId : zeroUuid });
-    } else if (createsMissing && !access.hasTopic(name) && !access.topic(context, AclOperation.CREATE, name)) {
+    } else if (needsTopicCreateAcl && !access.hasTopic(name) && !access.topic(context, AclOperation.CREATE, name)) {
       refused.set(name, { errorCode, name, topicId: zeroUuid });
     } else allowed.push(topic);
   }

@@ -135,7 +135,7 @@ export const recordGuards: readonly GuardEntry[] = [
  * Returns true if the Fetch request is denied access to the topic. `topicId` is the zero UUID when the topic is
  * requested by name.
  */
-export type FetchAccessCheck = (topicId: string, topic: string) => boolean;
+export type FetchDenialCheck = (topicId: string, topic: string) => boolean;
 
 /**
  * Builds the authorization check for a Fetch, or returns null if everything is allowed. Followers need CLUSTER_ACTION,
@@ -146,7 +146,7 @@ export function createFetchAccessCheck(
   access: AccessControl,
   context: GuardContext,
   request: FetchRequest,
-): FetchAccessCheck | null {
+): FetchDenialCheck | null {
   if (access.isSuperUser(context)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
     return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => true;

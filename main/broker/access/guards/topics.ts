@@ -94,7 +94,7 @@ export const topicGuards: readonly GuardEntry[] = [
     }));
   }),
   defineGuard(alterConfigsApi, (access, context, request, serve) => {
-    const { allowed, failed } = alterable(access, context, request.resources);
+    const { allowed, failed } = authorizeConfigChanges(access, context, request.resources);
     if (failed.length === 0) return serve(request);
     return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
       ...response,
@@ -102,7 +102,7 @@ export const topicGuards: readonly GuardEntry[] = [
     }));
   }),
   defineGuard(incrementalAlterConfigsApi, (access, context, request, serve) => {
-    const { allowed, failed } = alterable(access, context, request.resources);
+    const { allowed, failed } = authorizeConfigChanges(access, context, request.resources);
     if (failed.length === 0) return serve(request);
     return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
       ...response,
@@ -113,7 +113,7 @@ export const topicGuards: readonly GuardEntry[] = [
 
 type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
 
-function alterable<Resource extends ConfigResource>(
+function authorizeConfigChanges<Resource extends ConfigResource>(
   access: AccessControl,
   context: GuardContext,
   resources: readonly Resource[],

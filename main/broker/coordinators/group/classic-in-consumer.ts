@@ -13,7 +13,7 @@ import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { consumerProtocolType } from './classic-group.ts';
 import { type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
-import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
+import { type ConsumerGroupMember, sortedUniqueNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeatHandler } from './consumer-heartbeat.ts';
 import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } from './consumer-membership.ts';
@@ -85,7 +85,7 @@ export class ClassicMemberAdapter {
       instanceId: instanceId ?? before.instanceId,
       rackId: subscription.rackId ?? before.rackId,
       rebalanceTimeoutMs: request.rebalanceTimeoutMs,
-      subscribedTopicNames: sortedNames(subscription.topics),
+      subscribedTopicNames: sortedUniqueNames(subscription.topics),
       subscribedTopicRegex: '',
       clientId: client.clientId,
       clientHost: client.clientHost,

@@ -12,7 +12,7 @@ import { ClassicGroupMember, type JoinReply, copyProtocols, type MemberProtocol 
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { emptyGroupRecord, type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
-import type { GroupRebalance } from './group-rebalance.ts';
+import type { ClassicRebalancer } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
 /**
@@ -36,10 +36,10 @@ type Join = {
 
 export class ClassicJoinHandler {
   readonly #context: GroupContext;
-  readonly #rebalance: GroupRebalance;
+  readonly #rebalance: ClassicRebalancer;
   readonly #inConsumer: ClassicMemberAdapter;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicMemberAdapter) {
+  constructor(context: GroupContext, rebalance: ClassicRebalancer, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#inConsumer = inConsumer;
@@ -82,7 +82,7 @@ export class ClassicJoinHandler {
     if (!group.supportsProtocols(request.protocolType, protocols)) {
       return refuse(join, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    return memberId === '' ? this.#joinNew(join, group) : this.#joinAgain(join, group);
+    return memberId === '' ? this.#joinNew(join, group) : this.#joinWithMemberId(join, group);
   }
 
   #accepts(group: ClassicGroup, memberId: string): boolean {
@@ -150,7 +150,7 @@ export class ClassicJoinHandler {
 
   // ── JoinGroup with a member id ──
 
-  #joinAgain(join: Join, group: ClassicGroup): GroupCoordinatorResult<null> {
+  #joinWithMemberId(join: Join, group: ClassicGroup): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
@@ -249,7 +249,7 @@ export class ClassicJoinHandler {
           records: [groupMetadataRecord(group, assignments)],
           response: null,
           isReplayed: false,
-          onSettled: (errorCode) => this.#replacedStatic(join, group, member, leaderBefore, errorCode, undo),
+          onSettled: (errorCode) => this.#completeStaticReplacement(join, group, member, leaderBefore, errorCode, undo),
         };
       }
       case 'CompletingRebalance':
@@ -271,7 +271,7 @@ export class ClassicJoinHandler {
    * Completes a static member's JoinGroup once the write of its new member id has finished. If the write failed, the
    * old member id is restored.
    */
-  #replacedStatic(
+  #completeStaticReplacement(
     { client, reply }: Join,
     group: ClassicGroup,
     member: ClassicGroupMember,

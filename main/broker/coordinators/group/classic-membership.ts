@@ -11,16 +11,16 @@ import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { noAssignment, type SyncReply } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
-import type { GroupRebalance } from './group-rebalance.ts';
+import type { ClassicRebalancer } from './group-rebalance.ts';
 
 type LeaveMembers = LeaveGroupRequest['members'];
 
 export class ClassicMembership {
   readonly #context: GroupContext;
-  readonly #rebalance: GroupRebalance;
+  readonly #rebalance: ClassicRebalancer;
   readonly #inConsumer: ClassicMemberAdapter;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicMemberAdapter) {
+  constructor(context: GroupContext, rebalance: ClassicRebalancer, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#inConsumer = inConsumer;

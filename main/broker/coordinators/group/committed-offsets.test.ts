@@ -100,8 +100,8 @@ describe('committed offsets', () => {
       },
     ];
     const request = { groupId: 'group', generationIdOrMemberEpoch: -1, memberId: '', groupInstanceId: null };
-    const whole = { ...request, retentionTimeMs: -1, topics };
-    const response = await harness.settle(harness.coordinator.commitOffsets(whole, topics, 9));
+    const fullRequest = { ...request, retentionTimeMs: -1, topics };
+    const response = await harness.settle(harness.coordinator.commitOffsets(fullRequest, topics, 9));
     expect(response.topics?.[0]?.partitions?.map(({ errorCode }) => errorCode)).toEqual([
       ErrorCode.OFFSET_METADATA_TOO_LARGE,
       ErrorCode.NONE,

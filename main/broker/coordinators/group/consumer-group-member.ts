@@ -7,7 +7,7 @@ import type {
 } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 
 /** Partition indexes keyed by topic id. */
-export type TopicPartitions = ReadonlyMap<string, ReadonlySet<number>>;
+export type PartitionsByTopicId = ReadonlyMap<string, ReadonlySet<number>>;
 /** Maps topic id and partition index to the member epoch at which the partition was assigned. */
 export type OwnedPartitions = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
@@ -51,7 +51,7 @@ export const leaveGroupMemberEpoch = -1;
 export const leaveGroupStaticMemberEpoch = -2;
 
 export const noPartitions: OwnedPartitions = new Map();
-export const emptyTargetAssignment: TopicPartitions = new Map();
+export const emptyTargetAssignment: PartitionsByTopicId = new Map();
 
 const stateCodes: Readonly<Record<ConsumerMemberState, number>> = {
   stable: 0,
@@ -80,7 +80,7 @@ export function newConsumerGroupMember(memberId: string): ConsumerGroupMember {
   };
 }
 
-export function sortedNames(names: Iterable<string>): string[] {
+export function sortedUniqueNames(names: Iterable<string>): string[] {
   return [...new Set(names)].sort();
 }
 
@@ -142,7 +142,7 @@ export function areOwnedPartitionsEqual(a: OwnedPartitions, b: OwnedPartitions):
   return true;
 }
 
-export function isSameTargetAssignment(a: TopicPartitions, b: TopicPartitions): boolean {
+export function isSameTargetAssignment(a: PartitionsByTopicId, b: PartitionsByTopicId): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
@@ -167,7 +167,7 @@ export function applyMemberMetadataRecord(
     rackId: value.rackId,
     clientId: value.clientId,
     clientHost: value.clientHost,
-    subscribedTopicNames: sortedNames(value.subscribedTopicNames),
+    subscribedTopicNames: sortedUniqueNames(value.subscribedTopicNames),
     subscribedTopicRegex: value.subscribedTopicRegex ?? '',
     rebalanceTimeoutMs: value.rebalanceTimeoutMs,
     serverAssignor: value.serverAssignor,

@@ -5,7 +5,7 @@ import {
   type ConsumerGroupMember,
   type OwnedPartitions,
   consumerMemberStateCode,
-  type TopicPartitions,
+  type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 
 const valueVersion = 0;
@@ -47,7 +47,7 @@ export function groupEpochRecord(groupId: string, epoch: number, metadataHash: b
 export function targetAssignmentRecord(
   groupId: string,
   memberId: string,
-  target: TopicPartitions,
+  target: PartitionsByTopicId,
 ): GroupCoordinatorRecord {
   const topicPartitions = [...target].map(([topicId, partitions]) => ({
     topicId,

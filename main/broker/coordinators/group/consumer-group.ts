@@ -19,7 +19,7 @@ import {
   isReconciledToEpoch,
   newConsumerGroupMember,
   noPartitions,
-  type TopicPartitions,
+  type PartitionsByTopicId,
   applyCurrentAssignmentRecord,
   applyMemberMetadataRecord,
 } from './consumer-group-member.ts';
@@ -60,7 +60,7 @@ export class ConsumerGroup {
   /** The group state that the journal last saw. It is used to detect state transitions. */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
-  readonly #targets = new Map<string, TopicPartitions>();
+  readonly #targets = new Map<string, PartitionsByTopicId>();
   readonly #regexes = new Map<string, ResolvedRegex>();
   /** Maps group instance ids to member ids. */
   readonly #staticMembers = new Map<string, string>();
@@ -82,7 +82,7 @@ export class ConsumerGroup {
     return this.#regexes;
   }
 
-  get targets(): ReadonlyMap<string, TopicPartitions> {
+  get targets(): ReadonlyMap<string, PartitionsByTopicId> {
     return this.#targets;
   }
 
@@ -129,7 +129,7 @@ export class ConsumerGroup {
   }
 
   /** Returns the target assignment of a member, or of the static member that it replaces. */
-  targetFor({ memberId, instanceId }: ConsumerGroupMember): TopicPartitions {
+  targetFor({ memberId, instanceId }: ConsumerGroupMember): PartitionsByTopicId {
     const holder = instanceId === null ? memberId : (this.#staticMembers.get(instanceId) ?? memberId);
     return this.#targets.get(holder) ?? emptyTargetAssignment;
   }
@@ -292,7 +292,7 @@ export class ConsumerGroup {
     return () => void Object.assign(this, before);
   }
 
-  setTarget(memberId: string, target: TopicPartitions | null): ReplayUndoCallback {
+  setTarget(memberId: string, target: PartitionsByTopicId | null): ReplayUndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

@@ -22,8 +22,8 @@ import {
   type OwnedPartitions,
   areNamesEqual,
   areOwnedPartitionsEqual,
-  sortedNames,
-  type TopicPartitions,
+  sortedUniqueNames,
+  type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 import {
   currentAssignmentRecord,
@@ -52,7 +52,7 @@ type Response = Writable<ConsumerGroupHeartbeatResponse>;
 /** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
 const metadataRefreshIntervalMs = 2_147_483_647;
 
-type Target = { readonly epoch: number; readonly partitions: TopicPartitions };
+type Target = { readonly epoch: number; readonly partitions: PartitionsByTopicId };
 
 export class ConsumerHeartbeatHandler {
   readonly #context: GroupContext;
@@ -96,7 +96,7 @@ export class ConsumerHeartbeatHandler {
     memberEpoch,
     instanceId,
   }: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
-    const group = this.#existing(groupId, 'Group');
+    const group = this.#requireGroup(groupId, 'Group');
     const decision = this.#membership.leave(group, { memberId, memberEpoch, instanceId });
     return { ...decision, response: { memberId, memberEpoch } };
   }
@@ -105,7 +105,7 @@ export class ConsumerHeartbeatHandler {
    * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
    * Kafka words differently for a leaving member.
    */
-  #existing(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
+  #requireGroup(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ConsumerGroup) return group;
     const why = group === null ? `${what} ${groupId} not found.` : `Group ${groupId} is not a consumer group.`;
@@ -113,10 +113,10 @@ export class ConsumerHeartbeatHandler {
   }
 
   /** Returns the group for a joining member, creating it or upgrading a classic group if necessary. */
-  #forJoining(groupId: string, records: GroupCoordinatorRecord[]): ConsumerGroup {
+  #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): ConsumerGroup {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new ConsumerGroup(groupId);
-    if (!(known instanceof ClassicGroup)) return this.#existing(groupId);
+    if (!(known instanceof ClassicGroup)) return this.#requireGroup(groupId);
     if (known.isEmpty) {
       records.push(groupTombstone(groupId));
       return new ConsumerGroup(groupId);
@@ -133,7 +133,7 @@ export class ConsumerHeartbeatHandler {
     const { groupId, memberEpoch, instanceId, topicPartitions: reported } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
-    const group = isNew ? this.#forJoining(groupId, records) : this.#existing(groupId);
+    const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
     this.#membership.refuseIfFull(group, request.memberId);
     const memberId = request.memberId === '' ? randomUuid(this.#context.random) : request.memberId;
     const joining = { memberId, memberEpoch, instanceId, reported, isNew, isClassic: false };
@@ -276,7 +276,7 @@ function updated(
     rackId: request.rackId ?? member.rackId,
     rebalanceTimeoutMs: request.rebalanceTimeoutMs === -1 ? member.rebalanceTimeoutMs : request.rebalanceTimeoutMs,
     serverAssignor: request.serverAssignor ?? member.serverAssignor,
-    subscribedTopicNames: names === null ? member.subscribedTopicNames : sortedNames(names),
+    subscribedTopicNames: names === null ? member.subscribedTopicNames : sortedUniqueNames(names),
     subscribedTopicRegex: request.subscribedTopicRegex ?? member.subscribedTopicRegex,
     clientId,
     clientHost,

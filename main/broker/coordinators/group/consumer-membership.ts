@@ -20,7 +20,7 @@ import {
   resolvedRegexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
-import { createConsumerMemberTimers } from './consumer-timers.ts';
+import { createMemberTimers } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
@@ -168,7 +168,7 @@ export class ConsumerMembership {
   // ── timers ──
 
   get #timers() {
-    return createConsumerMemberTimers(this.#context.timers);
+    return createMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */

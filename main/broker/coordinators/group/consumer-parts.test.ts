@@ -7,7 +7,7 @@ import { emptyMetadataImage, type MetadataImage } from '../../metadata/metadata-
 import type { AssignorMember, AssignmentSpec } from './assignors/assignor.ts';
 import { assignRange } from './assignors/range.ts';
 import { assignUniform } from './assignors/uniform.ts';
-import type { TopicPartitions } from './consumer-group-member.ts';
+import type { PartitionsByTopicId } from './consumer-group-member.ts';
 import { TopicMetadataHashes } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex } from '../../../wire/protocol/topic-regex.ts';
 import { xxh3 } from './xxh3.ts';
@@ -25,8 +25,8 @@ function spec(counts: Record<string, number>, members: AssignorMember[]): Assign
   return { members, isHomogeneous, partitionCount: (topicId) => counts[topicId] ?? 0 };
 }
 
-function shown(targets: Map<string, TopicPartitions>): Record<string, string> {
-  const text = (target: TopicPartitions): string =>
+function shown(targets: Map<string, PartitionsByTopicId>): Record<string, string> {
+  const text = (target: PartitionsByTopicId): string =>
     [...target]
       .map(([topic, partitions]) => topic + [...partitions].sort().join(''))
       .sort()
@@ -50,7 +50,7 @@ describe('uniform assignor', () => {
   });
 
   it('assigns every partition exactly once as members join and leave', () => {
-    let targets: Map<string, TopicPartitions> = new Map();
+    let targets: Map<string, PartitionsByTopicId> = new Map();
     const counts = { t: 7, u: 3, v: 11 };
     const subscriptions = ['t', 'tu', 'tuv', 'v', 'uv'];
     for (let round = 0; round < 40; round++) {

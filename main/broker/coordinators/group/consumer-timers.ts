@@ -4,7 +4,7 @@ import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 
 type TimerAction = () => void;
 
-export function createConsumerMemberTimers(timers: KeyedTimers) {
+export function createMemberTimers(timers: KeyedTimers) {
   // Separate the parts with NUL, which ids do not contain in practice, so that keys do not collide.
   const key = (kind: string, groupId: string, memberId: string): string => `${kind}\0${groupId}\0${memberId}`;
   return {

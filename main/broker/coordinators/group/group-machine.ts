@@ -23,7 +23,7 @@ import type { GroupContext } from './group-context.ts';
 import { GroupMigration } from './group-migration.ts';
 import { PartitionOwnershipTracker } from './group-ownership.ts';
 import { GroupOffsets } from './group-offsets.ts';
-import { GroupRebalance } from './group-rebalance.ts';
+import { ClassicRebalancer } from './group-rebalance.ts';
 import { type GroupCoordinatorResult, groupTombstone, noOpResult } from './group-records.ts';
 import { type Group, GroupRegistry } from './group-registry.ts';
 import { TopicMetadataHashes } from './group-subscription.ts';
@@ -32,7 +32,7 @@ import { RegexSubscriptions } from './regex-subscriptions.ts';
 import { ShareGroup, type ShareGroupRecord } from './share/share-group.ts';
 import { ShareHeartbeatHandler } from './share/share-heartbeat.ts';
 import { ShareMembership } from './share/share-membership.ts';
-import { ShareOffsets } from './share/share-offsets.ts';
+import { ShareStateOperations } from './share/share-offsets.ts';
 import { type PartitionIndexesByTopic, toPartitionIndexesByTopic } from './share/share-topics.ts';
 import { StreamsGroup, type StreamsRecord } from './streams/streams-group.ts';
 import { StreamsHeartbeatHandler } from './streams/streams-heartbeat.ts';
@@ -67,7 +67,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly groups = new GroupRegistry();
   readonly store = new OffsetStore();
   readonly #context: GroupContext;
-  readonly #rebalance: GroupRebalance;
+  readonly #rebalance: ClassicRebalancer;
   readonly classicJoin: ClassicJoinHandler;
   readonly membership: ClassicMembership;
   readonly consumers: ConsumerHeartbeatHandler;
@@ -76,7 +76,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly offsets: GroupOffsets;
   readonly transactionalOffsets: TransactionalOffsets;
   readonly shareHeartbeat: ShareHeartbeatHandler;
-  readonly shareOffsets: ShareOffsets;
+  readonly shareOffsets: ShareStateOperations;
   readonly #shareMembership: ShareMembership;
   readonly streamsHeartbeat: StreamsHeartbeatHandler;
   readonly #streamsMembership: StreamsMembership;
@@ -94,7 +94,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       nextOffset: services.nextOffset,
     };
     this.#context = context;
-    this.#rebalance = new GroupRebalance(context);
+    this.#rebalance = new ClassicRebalancer(context);
     const hashes = new TopicMetadataHashes();
     const migration = new GroupMigration(context, this.#rebalance, hashes);
     const membership = new ConsumerMembership(context, hashes, migration);
@@ -110,7 +110,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     this.transactionalOffsets = new TransactionalOffsets(context);
     this.#shareMembership = new ShareMembership(context, hashes);
     this.shareHeartbeat = new ShareHeartbeatHandler(context, this.#shareMembership, hashes);
-    this.shareOffsets = new ShareOffsets(context);
+    this.shareOffsets = new ShareStateOperations(context);
     this.#streamsMembership = new StreamsMembership(context);
     this.streamsHeartbeat = new StreamsHeartbeatHandler(context, this.#streamsMembership, hashes);
   }

@@ -16,8 +16,8 @@ import { ConsumerGroup } from './consumer-group.ts';
 import {
   type ConsumerGroupMember,
   newConsumerGroupMember,
-  sortedNames,
-  type TopicPartitions,
+  sortedUniqueNames,
+  type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 import {
   currentAssignmentRecord,
@@ -28,7 +28,7 @@ import {
 } from './consumer-group-records.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, groupTombstone } from './group-records.ts';
-import type { GroupRebalance } from './group-rebalance.ts';
+import type { ClassicRebalancer } from './group-rebalance.ts';
 import type { TopicMetadataHashes } from './group-subscription.ts';
 import { computeGroupSubscription } from './group-subscription.ts';
 
@@ -46,10 +46,10 @@ export type ClassicSubscription = {
 
 export class GroupMigration {
   readonly #context: GroupContext;
-  readonly #rebalance: GroupRebalance;
+  readonly #rebalance: ClassicRebalancer;
   readonly #hashes: TopicMetadataHashes;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, rebalance: ClassicRebalancer, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#hashes = hashes;
@@ -75,7 +75,7 @@ export class GroupMigration {
       throw refuse('the group size exceeds the consumer group maximum size');
     }
     const members = [...classic.members.values()].map((member) => this.#upgradedMember(classic, member, refuse));
-    this.#release(classic);
+    this.#failPendingRequests(classic);
     const group = new ConsumerGroup(groupId);
     group.lastEvent = classic.lastEvent;
     const image = this.#context.image();
@@ -125,7 +125,7 @@ export class GroupMigration {
       rackId: subscription.rackId,
       clientId: member.clientId,
       clientHost: member.clientHost,
-      subscribedTopicNames: sortedNames(subscription.topics),
+      subscribedTopicNames: sortedUniqueNames(subscription.topics),
       rebalanceTimeoutMs: member.rebalanceTimeoutMs,
       classic: {
         sessionTimeoutMs: member.sessionTimeoutMs,
@@ -141,7 +141,7 @@ export class GroupMigration {
    * Fails pending JoinGroup and SyncGroup requests with REBALANCE_IN_PROGRESS, so that the members rejoin the new
    * consumer group.
    */
-  #release(classic: ClassicGroup): void {
+  #failPendingRequests(classic: ClassicGroup): void {
     const errorCode = ErrorCode.REBALANCE_IN_PROGRESS;
     for (const member of [...classic.members.values()]) {
       classic.respondToJoin(member, { memberId: member.memberId, errorCode });
@@ -279,7 +279,7 @@ export function readEmbeddedProtocolVersion(metadata: Buffer | null): number {
   return metadata === null || metadata.length < versionBytes ? 0 : metadata.readInt16BE(0);
 }
 
-function targetOf({ assigned }: ConsumerGroupMember): TopicPartitions {
+function targetOf({ assigned }: ConsumerGroupMember): PartitionsByTopicId {
   return new Map([...assigned].map(([topicId, partitions]) => [topicId, new Set(partitions.keys())]));
 }
 

@@ -16,7 +16,7 @@ import {
   offsetCommitRecord,
   offsetTombstone,
 } from './group-records.ts';
-import type { GroupRebalance } from './group-rebalance.ts';
+import type { ClassicRebalancer } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
 import type { OffsetReadVisibility, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
@@ -53,14 +53,14 @@ const noRetentionTime = -1;
 
 export class GroupOffsets {
   readonly #context: GroupContext;
-  readonly #rebalance: GroupRebalance;
+  readonly #rebalance: ClassicRebalancer;
   readonly #store: OffsetStore;
 
   count(): number {
     return this.#store.count();
   }
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, store: OffsetStore) {
+  constructor(context: GroupContext, rebalance: ClassicRebalancer, store: OffsetStore) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#store = store;

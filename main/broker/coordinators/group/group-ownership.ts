@@ -18,7 +18,7 @@ import { StreamsGroup } from './streams/streams-group.ts';
 type OwnershipChangeCause = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
 type Partition = { readonly topic: string; readonly partition: number };
 type Member = { readonly memberId: string; readonly clientId: string };
-type NewerGroup = ConsumerGroup | ShareGroup | StreamsGroup;
+type ServerAssignedGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 export class PartitionOwnershipTracker {
   readonly #journal: Journal;
@@ -36,11 +36,11 @@ export class PartitionOwnershipTracker {
    * the next time that they change.
    */
   loaded(group: Group): void {
-    for (const memberId of group.members.keys()) this.#of(group.groupId).set(memberId, '');
+    for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
   }
 
   joined(group: Group, { memberId, clientId }: Member, replaces: string | null = null): void {
-    const known = this.#of(group.groupId);
+    const known = this.#journaledMembersOf(group.groupId);
     if (known.has(memberId)) return;
     known.set(memberId, replaces === null ? '' : (known.get(replaces) ?? ''));
     if (replaces !== null) known.delete(replaces);
@@ -76,7 +76,7 @@ export class PartitionOwnershipTracker {
   /**
    * Journals any change of partition ownership caused by `record`. Called after the record was applied to the group.
    */
-  applied(group: NewerGroup, record: GroupCoordinatorRecord): void {
+  applied(group: ServerAssignedGroup, record: GroupCoordinatorRecord): void {
     if (!('memberId' in record.key)) return;
     const { memberId } = record.key;
     const member = group.members.get(memberId);
@@ -88,7 +88,7 @@ export class PartitionOwnershipTracker {
     this.#journalOwnership(group, member, member.memberEpoch, 'reconciled', this.#heldIn(group, memberId));
   }
 
-  #heldIn(group: NewerGroup, memberId: string): readonly Partition[] {
+  #heldIn(group: ServerAssignedGroup, memberId: string): readonly Partition[] {
     if (group instanceof StreamsGroup) {
       const member = group.members.get(memberId);
       if (member === undefined) return [];
@@ -115,7 +115,7 @@ export class PartitionOwnershipTracker {
     const { memberId, clientId } = member;
     const partitions = byTopic(held);
     const text = JSON.stringify(partitions);
-    const known = this.#of(group.groupId);
+    const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
     // Add no journal event if the member's partitions are unchanged. Also add none for a new member that has no
     // partitions yet.
@@ -126,7 +126,7 @@ export class PartitionOwnershipTracker {
     group.lastEvent = this.#journal.record(entry, group.lastEvent);
   }
 
-  #of(groupId: string): Map<string, string> {
+  #journaledMembersOf(groupId: string): Map<string, string> {
     const known = this.#lastJournaled.get(groupId) ?? new Map<string, string>();
     this.#lastJournaled.set(groupId, known);
     return known;

@@ -14,7 +14,7 @@ type JoinMembers = NonNullable<Writable<JoinGroupResponse>['members']>;
 
 const noMembers: JoinMembers = [];
 
-export class GroupRebalance {
+export class ClassicRebalancer {
   readonly #context: GroupContext;
 
   constructor(context: GroupContext) {

@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';
 import type { GroupReport } from '../../contract.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { ConsumerGroup } from './consumer-group.ts';
-import type { OwnedPartitions, TopicPartitions } from './consumer-group-member.ts';
+import type { OwnedPartitions, PartitionsByTopicId } from './consumer-group-member.ts';
 import type { OffsetStore } from './offset-store.ts';
 import type { Group, GroupRegistry } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
@@ -86,7 +86,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
 }
 
 export function resolvePartitionTopicNames(
-  owned: OwnedPartitions | TopicPartitions,
+  owned: OwnedPartitions | PartitionsByTopicId,
   { topics }: MetadataImage,
 ): { topic: string; partition: number }[] {
   return [...owned].flatMap(([topicId, partitions]) => {

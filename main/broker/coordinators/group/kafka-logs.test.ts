@@ -106,8 +106,8 @@ describe('loading a log written by Kafka', () => {
     const send = async (topicId: string): Promise<number | undefined> => {
       const topics = [{ name: 'plain', topicId, partitionIndexes: [0] }];
       const query = { groupId: 'billing', memberId: null, memberEpoch: -1, topics };
-      const { topics: answered } = await harness.settle(harness.coordinator.fetchOffsets(query, false));
-      return answered[0]?.partitions[0]?.committedOffset;
+      const { topics: fetchedTopics } = await harness.settle(harness.coordinator.fetchOffsets(query, false));
+      return fetchedTopics[0]?.partitions[0]?.committedOffset;
     };
     expect(await send('9s2TR477Rue951-uql9d_g')).toBe(290);
     expect(await send(zeroUuid)).toBe(290);

@@ -84,7 +84,7 @@ export class OffsetStore {
     entry.newestOffset = offset;
     if (!this.isTracking) {
       entry.committed = value;
-      this.#dropIfVoid(groupId, topic, partition, entry);
+      this.#dropIfEmpty(groupId, topic, partition, entry);
     }
     if (value === null) this.#forgetPending(groupId, topic, partition);
   }
@@ -101,7 +101,7 @@ export class OffsetStore {
       count++;
       change.entry.committed = change.value;
       groups.add(change.groupId);
-      this.#dropIfVoid(change.groupId, change.topic, change.partition, change.entry);
+      this.#dropIfEmpty(change.groupId, change.topic, change.partition, change.entry);
     }
     if (count > 0) this.#changes = this.#changes.slice(count);
     return groups;
@@ -116,7 +116,7 @@ export class OffsetStore {
       change = this.#changes.at(-1);
       // An earlier uncommitted change may still refer to this entry, so drop an empty entry only when no changes
       // remain.
-      if (change === undefined) this.#dropIfVoid(groupId, topic, partition, entry);
+      if (change === undefined) this.#dropIfEmpty(groupId, topic, partition, entry);
     }
   }
 
@@ -183,7 +183,7 @@ export class OffsetStore {
     return entry;
   }
 
-  #dropIfVoid(groupId: string, topic: string, partition: number, entry: Entry): void {
+  #dropIfEmpty(groupId: string, topic: string, partition: number, entry: Entry): void {
     if (entry.newest !== null || entry.committed !== null) return;
     const topics = this.#groups.get(groupId);
     const partitions = topics?.get(topic);

@@ -11,7 +11,7 @@ import {
   type ConsumerGroupMember,
   noPartitions,
   type OwnedPartitions,
-  type TopicPartitions,
+  type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 
 /** The partitions that the member reports as owned, or null if the heartbeat omits them. */
@@ -21,7 +21,7 @@ export type ReportedOwnedPartitions =
 export type MemberReconciliationInput = {
   readonly member: ConsumerGroupMember;
   readonly targetEpoch: number;
-  readonly target: TopicPartitions;
+  readonly target: PartitionsByTopicId;
   readonly subscribedTopicIds: ReadonlySet<string>;
   /**
    * Whether this request changed the member's subscription. If so, the member must revoke the partitions of

@@ -66,14 +66,14 @@ export class RegexSubscriptions {
    */
   update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
     const { group, before, after, records } = progress;
-    const was = before.subscribedTopicRegex;
+    const oldRegex = before.subscribedTopicRegex;
     const is = after.subscribedTopicRegex;
     const subscribers = (regex: string): number => countOf(group, regex);
     let change: RegexChange = 'none';
     let isUnknown = false;
-    if (was !== is) {
+    if (oldRegex !== is) {
       change = 'changed';
-      if (was !== '' && subscribers(was) === 1) records.push(resolvedRegexTombstone(group.groupId, was));
+      if (oldRegex !== '' && subscribers(oldRegex) === 1) records.push(resolvedRegexTombstone(group.groupId, oldRegex));
       if (is === '') change = 'resolved';
       else if (subscribers(is) === 0) {
         compile(is);
@@ -111,7 +111,7 @@ export class RegexSubscriptions {
   #begin(groupId: string, mayDescribe: ClientIdentity['mayDescribe']): void {
     const group = this.#context.groups.consumer(groupId);
     if (group === null) return;
-    const expressions = wantedBy(group).map((regex) => ({ regex, expression: compile(regex), topics: [] }));
+    const expressions = subscribedRegexes(group).map((regex) => ({ regex, expression: compile(regex), topics: [] }));
     const { topics, provenance } = this.#context.image();
     const version = Math.max(0, provenance.lastContainedOffset);
     this.#continueMatching({ groupId, mayDescribe, expressions, names: [...topics.byName.keys()], version, at: 0 });
@@ -133,7 +133,8 @@ export class RegexSubscriptions {
     const isKnown = (regex: string): boolean => expressions.some((each) => each.regex === regex);
     const timerKey = `regex\0${groupId}`;
     if (matching.at < names.length) timers.schedule(timerKey, 0, () => this.#continueMatching(matching));
-    else if (group === null || wantedBy(group).every(isKnown)) this.#context.run(() => this.#resolveAll(matching));
+    else if (group === null || subscribedRegexes(group).every(isKnown))
+      this.#context.run(() => this.#resolveAll(matching));
     // A member subscribed to an additional regex while the matching was in progress, so restart the matching with all
     // current regexes.
     else timers.schedule(timerKey, 0, () => this.#begin(groupId, mayDescribe));
@@ -171,7 +172,7 @@ export class RegexSubscriptions {
   }
 }
 
-function wantedBy(group: ConsumerGroup): string[] {
+function subscribedRegexes(group: ConsumerGroup): string[] {
   const wanted = new Set([...group.members.values()].map(({ subscribedTopicRegex }) => subscribedTopicRegex));
   wanted.delete('');
   return [...wanted];

@@ -12,7 +12,7 @@ import {
   type ConsumerGroupMember,
   emptyTargetAssignment,
   isSameTargetAssignment,
-  type TopicPartitions,
+  type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 import { targetAssignmentRecord, targetAssignmentEpochRecord } from './consumer-group-records.ts';
 import { resolveTopicIds, memberSubscribedTopics } from './group-subscription.ts';
@@ -40,7 +40,7 @@ export type TargetAssignmentInput = {
 
 export type TargetAssignmentResult = {
   readonly records: GroupCoordinatorRecord[];
-  readonly targets: ReadonlyMap<string, TopicPartitions>;
+  readonly targets: ReadonlyMap<string, PartitionsByTopicId>;
 };
 
 /**

@@ -110,7 +110,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   #readableFrom = 0;
   #batch: OpenBatch | null = null;
-  readonly #onceLoaded: ((machine: M) => CoordinatorResult<R, null>)[] = [];
+  readonly #queuedUntilLoaded: ((machine: M) => CoordinatorResult<R, null>)[] = [];
 
   constructor(
     partition: PartitionId,
@@ -183,7 +183,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#highWatermark = highWatermark;
     this.state = 'active';
     machine.onLoaded();
-    for (const operation of this.#onceLoaded.splice(0)) this.write(operation, () => {});
+    for (const operation of this.#queuedUntilLoaded.splice(0)) this.write(operation, () => {});
   }
 
   #fail(error: unknown): void {
@@ -240,7 +240,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     // An operation that writes no records may still have read state that is not replicated yet, so its response also
     // waits until the earlier records are replicated.
     else if (this.#batch !== null) this.#batch.waits.push(done);
-    else if (this.#nextOffset > this.#highWatermark) this.#await(done);
+    else if (this.#nextOffset > this.#highWatermark) this.#awaitCommit(done);
     else done(ErrorCode.NONE);
   }
 
@@ -249,7 +249,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    * instead of rejected, because no client would retry it. Queued operations run first once loading ends.
    */
   writeOnceLoaded(operation: (machine: M) => CoordinatorResult<R, null>): void {
-    if (this.state === 'initial' || this.state === 'loading') this.#onceLoaded.push(operation);
+    if (this.state === 'initial' || this.state === 'loading') this.#queuedUntilLoaded.push(operation);
     else this.write(operation, () => {});
   }
 
@@ -280,7 +280,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
         settle(errorCode, errorCode === ErrorCode.NONE ? response : null),
       );
     } catch (error) {
-      settle(error instanceof CoordinatorError ? error.code : codeOf(error), null);
+      settle(error instanceof CoordinatorError ? error.code : appendErrorCode(error), null);
     }
   }
 
@@ -296,7 +296,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       const batch = buildEndTransactionMarker({ ...rest, baseOffset: 0, partitionLeaderEpoch: -1, timestampMs });
       machine.replayEndTransactionMarker(marker.producerId, marker.type, this.#append(batch, { transactionVersion }));
     } catch (error) {
-      return settle(error instanceof CoordinatorError ? error.code : codeOf(error));
+      return settle(error instanceof CoordinatorError ? error.code : appendErrorCode(error));
     }
     this.#settleWhenCommitted(machine, settle);
   }
@@ -327,7 +327,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     // The append may have advanced the high watermark before the state machine received the new records. Report the
     // high watermark again, so that the state machine marks those records as committed.
     machine.commitUpTo(this.#highWatermark);
-    this.#await(settle);
+    this.#awaitCommit(settle);
     this.#commits.release(this.#highWatermark);
   }
 
@@ -355,7 +355,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       : ErrorCode.NOT_COORDINATOR;
   }
 
-  #await(settle: (errorCode: number) => void): void {
+  #awaitCommit(settle: (errorCode: number) => void): void {
     const deadlineMs = this.#options.clock.monotonicMs() + this.#options.writeTimeoutMs;
     this.#commits.add({ requiredOffset: this.#nextOffset, deadlineMs, settle });
   }
@@ -438,10 +438,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {
-      this.#appendFailed(batch, codeOf(error));
+      this.#appendFailed(batch, appendErrorCode(error));
       return;
     }
-    for (const wait of batch.waits) this.#await(wait);
+    for (const wait of batch.waits) this.#awaitCommit(wait);
     this.#commits.release(this.#highWatermark);
   }
 
@@ -496,7 +496,7 @@ function runQuery<M, Response>(
   settle(ErrorCode.NONE, response);
 }
 
-function codeOf(error: unknown): number {
+function appendErrorCode(error: unknown): number {
   if (error instanceof ReplicationError) return error.code;
   if (error instanceof LogError) return error.errorCode;
   if (error instanceof DiskError) return ErrorCode.KAFKA_STORAGE_ERROR;

@@ -225,7 +225,7 @@ export class ShareCoordinator {
             const { partition } = each;
             const key = { groupId, topicId, partition };
             const outcome = await this.#run(this.partitionFor(key), what, (machine) => operation(machine, key, each));
-            if (isRefusal(outcome)) return { partition, ...outcome };
+            if (isShareStateError(outcome)) return { partition, ...outcome };
             return { partition, errorCode: ErrorCode.NONE as number, ...rowOf(outcome) };
           }),
         ),
@@ -306,7 +306,7 @@ const failures = {
   delete: 'Unable to delete share group state',
 } as const;
 
-function isRefusal<Result>(outcome: Outcome<Result>): outcome is ShareStateError {
+function isShareStateError<Result>(outcome: Outcome<Result>): outcome is ShareStateError {
   return outcome.errorCode !== ErrorCode.NONE;
 }
 

@@ -110,11 +110,11 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     { stateEpoch, startOffset }: Pick<ShareStateWriteRequest, 'stateEpoch' | 'startOffset'>,
   ): ShareDecision<object> {
     const known = this.#states.get(idOf(key)) ?? null;
-    if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
+    if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
     if (stateEpoch !== -1 && known !== null && known.stateEpochMax > stateEpoch) {
-      return refused(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
+      return errorResult(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
-    if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     const nowMs = this.#options.clock.wallMs();
     const record = shareSnapshotRecord(key, {
       snapshotEpoch: known === null ? 0 : known.snapshotEpoch + 1,
@@ -131,16 +131,19 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 
   write(key: SharePartitionKey, write: ShareStateWriteRequest): ShareDecision<object> {
     const known = this.#states.get(idOf(key)) ?? null;
-    if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (known === null) return refused(ErrorCode.INVALID_REQUEST, messages.notInitializedForWrite);
+    if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
+    if (known === null) return errorResult(ErrorCode.INVALID_REQUEST, messages.notInitializedForWrite);
     if (write.leaderEpoch !== -1 && known.leaderEpochMax > write.leaderEpoch) {
-      return refused(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
+      return errorResult(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
     }
     if (write.stateEpoch !== -1 && known.stateEpochMax > write.stateEpoch) {
-      return refused(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
+      return errorResult(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
-    if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
-    return { records: [this.#recordOf(known, clampStartOffset(known, write), known.leaderEpoch)], response: done };
+    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    return {
+      records: [this.#recordForWrite(known, clampStartOffset(known, write), known.leaderEpoch)],
+      response: done,
+    };
   }
 
   /**
@@ -156,32 +159,32 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     mustVerifyLeadership: boolean,
   ): ShareDecision<{ readonly state: ShareState }> {
     const state = this.#states.get(idOf(key)) ?? null;
-    if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (state === null) return refused(ErrorCode.INVALID_REQUEST, messages.notInitializedForRead);
+    if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
+    if (state === null) return errorResult(ErrorCode.INVALID_REQUEST, messages.notInitializedForRead);
     if (leaderEpoch !== -1 && state.leaderEpochMax > leaderEpoch) {
-      return refused(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
+      return errorResult(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
     }
-    if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     const response = { ...done, state };
     const isKnown = leaderEpoch === -1 || state.leaderEpochMax === leaderEpoch;
     if (isKnown && !mustVerifyLeadership) return { records: [], response };
     const { stateEpoch, startOffset, deliveryCompleteCount } = state;
     const write = { stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, stateBatches: [] };
     return {
-      records: [this.#recordOf(state, write, leaderEpoch === -1 ? state.leaderEpoch : leaderEpoch)],
+      records: [this.#recordForWrite(state, write, leaderEpoch === -1 ? state.leaderEpoch : leaderEpoch)],
       response,
     };
   }
 
   summary(key: SharePartitionKey): ShareDecision<{ readonly state: ShareState | null }> {
-    if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
+    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     return { records: [], response: { ...done, state: this.#states.get(idOf(key)) ?? null } };
   }
 
   delete(key: SharePartitionKey): ShareDecision<object> {
-    if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
+    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     return { records: this.#states.has(idOf(key)) ? [shareStateTombstone(key)] : [], response: done };
   }
 
@@ -224,7 +227,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     return this.#options.image().topics.byId.get(topicId)?.partitions.has(partition) === true;
   }
 
-  #recordOf(state: ShareState, write: ShareStateWriteRequest, leaderEpoch: number): ShareCoordinatorRecord {
+  #recordForWrite(state: ShareState, write: ShareStateWriteRequest, leaderEpoch: number): ShareCoordinatorRecord {
     const { config, clock } = this.#options;
     const { deliveryCompleteCount, stateBatches } = write;
     if (state.updateCount < config.snapshotUpdateRecordsPerSnapshot) {
@@ -267,6 +270,6 @@ function idOf({ groupId, topicId, partition }: SharePartitionKey): string {
   return shareCoordinatorKey(groupId, topicId, partition);
 }
 
-function refused(errorCode: number, errorMessage: string): { records: never[]; response: ShareStateError } {
+function errorResult(errorCode: number, errorMessage: string): { records: never[]; response: ShareStateError } {
   return { records: [], response: { errorCode, errorMessage } };
 }

@@ -107,7 +107,7 @@ type Snapshot = Pick<
 export function shareSnapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCoordinatorRecord {
   return {
     name: 'ShareSnapshot',
-    key: plain(key),
+    key: copyKey(key),
     valueVersion: recordVersion,
     value: {
       snapshotEpoch: state.snapshotEpoch,
@@ -127,7 +127,7 @@ type Update = Pick<ShareState, 'snapshotEpoch' | 'leaderEpoch' | 'startOffset' |
 export function shareUpdateRecord(key: SharePartitionKey, state: Update): ShareCoordinatorRecord {
   return {
     name: 'ShareUpdate',
-    key: plain(key),
+    key: copyKey(key),
     valueVersion: recordVersion,
     value: {
       snapshotEpoch: state.snapshotEpoch,
@@ -140,9 +140,9 @@ export function shareUpdateRecord(key: SharePartitionKey, state: Update): ShareC
 }
 
 export function shareStateTombstone(key: SharePartitionKey): ShareCoordinatorRecord {
-  return { name: 'ShareSnapshot', key: plain(key), valueVersion: tombstoneVersion, value: null };
+  return { name: 'ShareSnapshot', key: copyKey(key), valueVersion: tombstoneVersion, value: null };
 }
 
-function plain({ groupId, topicId, partition }: SharePartitionKey): SharePartitionKey {
+function copyKey({ groupId, topicId, partition }: SharePartitionKey): SharePartitionKey {
   return { groupId, topicId, partition };
 }

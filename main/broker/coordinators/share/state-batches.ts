@@ -21,7 +21,7 @@ export function combineStateBatches(
 ): readonly StateBatch[] {
   let batches: readonly StateBatch[] = existing;
   for (const batch of added) batches = overlay(batches, batch);
-  return joined(startOffset === -1 ? batches : batches.flatMap((batch) => from(batch, startOffset)));
+  return mergeAdjacent(startOffset === -1 ? batches : batches.flatMap((batch) => from(batch, startOffset)));
 }
 
 function from(batch: StateBatch, startOffset: number): StateBatch[] {
@@ -60,7 +60,7 @@ function takesPrecedence(a: StateBatch, b: StateBatch): boolean {
 }
 
 /** Merges adjacent batches with the same state and delivery count. */
-function joined(batches: readonly StateBatch[]): readonly StateBatch[] {
+function mergeAdjacent(batches: readonly StateBatch[]): readonly StateBatch[] {
   const result: StateBatch[] = [];
   for (const batch of batches) {
     const before = result.at(-1);

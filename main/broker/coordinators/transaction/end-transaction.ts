@@ -90,7 +90,7 @@ function decideWithoutEpochBump(
       return prepare(current, type, 0, null, nowMs);
     case 'PrepareCommit':
     case 'PrepareAbort':
-      return stillPending(current);
+      return failOnPreparedState(current);
     case 'CompleteCommit':
     case 'CompleteAbort':
       if (typeOf(state) === type) return null;
@@ -129,7 +129,7 @@ function decideWithEpochBump(
       return prepare(current, type, transactionVersion, nextProducerId, nowMs);
     case 'PrepareCommit':
     case 'PrepareAbort':
-      return stillPending(current);
+      return failOnPreparedState(current);
     case 'CompleteCommit':
     case 'CompleteAbort':
       if (isRepeated && typeOf(state) === type) return null;
@@ -159,7 +159,7 @@ function prepare(
   return transitionToPrepared(current, { type, transactionVersion, nextProducerId, nowMs });
 }
 
-function stillPending({ transactionalId, state }: TransactionMetadata): never {
+function failOnPreparedState({ transactionalId, state }: TransactionMetadata): never {
   throw new AssertionFailure(`${transactionalId} is in ${state} and nothing is pending`);
 }
 

@@ -19,7 +19,7 @@ export function listTransactions(
   const producerIds: ReadonlySet<number> = new Set(producerIdFilters);
   const known: readonly string[] = transactionStates;
   const pattern =
-    transactionalIdPattern === null || transactionalIdPattern === '' ? null : compiled(transactionalIdPattern);
+    transactionalIdPattern === null || transactionalIdPattern === '' ? null : compileIdPattern(transactionalIdPattern);
   if (pattern === 'broken') return { errorCode: ErrorCode.INVALID_REGULAR_EXPRESSION };
   const isWanted = ({ transactionalId, producerId, state, startMs }: TransactionMetadata): boolean =>
     (producerIds.size === 0 || producerIds.has(producerId)) &&
@@ -41,7 +41,7 @@ export function listTransactions(
  * Compiles the transactional id pattern of a ListTransactions request. It uses RE2 syntax with linear-time matching, so
  * that a client's pattern cannot stall the broker.
  */
-function compiled(pattern: string): { matches(id: string): boolean } | 'broken' {
+function compileIdPattern(pattern: string): { matches(id: string): boolean } | 'broken' {
   try {
     return compileTopicRegex(pattern);
   } catch (error) {

@@ -99,7 +99,7 @@ export class TransactionCoordinator {
             clock,
             journal,
             transactionVersion: () => this.transactionVersion,
-            onPrepared: (partition, metadata) => this.#prepared(partition, metadata),
+            onPrepared: (partition, metadata) => this.#startSendingMarkers(partition, metadata),
             onLoaded: (partition) => this.#resume(partition),
           },
           services,
@@ -171,8 +171,8 @@ export class TransactionCoordinator {
       return failed(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
     }
     const partition = this.partitionFor(transactionalId);
-    const takesId = this.#runtime.machine(partition)?.initNeedsProducerId(request) === true;
-    const freshId = takesId ? await this.#options.nextProducerId() : null;
+    const needsNewId = this.#runtime.machine(partition)?.initNeedsProducerId(request) === true;
+    const freshId = needsNewId ? await this.#options.nextProducerId() : null;
     const { errorCode, value } = await this.#write(partition, (machine) => machine.init(request, freshId));
     return value ?? failed(errorCode);
   }
@@ -206,8 +206,9 @@ export class TransactionCoordinator {
     const { transactionalId, producerId, producerEpoch, committed } = request;
     if (transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST };
     const partition = this.partitionFor(transactionalId);
-    const takesId = this.#runtime.machine(partition)?.endNeedsProducerId(transactionalId, transactionVersion) === true;
-    const freshId = takesId ? await this.#options.nextProducerId() : null;
+    const needsNewId =
+      this.#runtime.machine(partition)?.endNeedsProducerId(transactionalId, transactionVersion) === true;
+    const freshId = needsNewId ? await this.#options.nextProducerId() : null;
     const end = { producerId, producerEpoch, type: committed ? 'COMMIT' : 'ABORT', transactionVersion } as const;
     const { errorCode, value } = await this.#write(partition, (machine) => machine.end(transactionalId, end, freshId));
     return { errorCode, ...(value ?? {}) };
@@ -249,7 +250,7 @@ export class TransactionCoordinator {
    * machine, which is in the middle of committing records and must not be re-entered. A transaction without partitions
    * would otherwise complete at once and write another record.
    */
-  #prepared(partition: number, metadata: TransactionMetadata): void {
+  #startSendingMarkers(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {
       if (this.#runtime.leaderEpoch(partition) !== null) this.#markers.add(partition, metadata);
     });
@@ -262,13 +263,13 @@ export class TransactionCoordinator {
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
       if (value !== null) for (const metadata of value) this.#markers.add(partition, metadata);
-      else if (isRetriable(errorCode)) this.#later(() => this.#resume(partition));
+      else if (isRetriable(errorCode)) this.#retryLater(() => this.#resume(partition));
     });
   }
 
   #complete(partition: number, decided: TransactionMetadata): void {
     void this.#write(partition, (machine) => machine.complete(decided)).then(({ errorCode }) => {
-      if (isRetriable(errorCode)) this.#later(() => this.#complete(partition, decided));
+      if (isRetriable(errorCode)) this.#retryLater(() => this.#complete(partition, decided));
     });
   }
 
@@ -281,8 +282,8 @@ export class TransactionCoordinator {
   async #abort(partition: number, seen: TransactionMetadata): Promise<void> {
     const { transactionVersion } = this;
     const machine = this.#runtime.machine(partition);
-    const takesId = machine?.endNeedsProducerId(seen.transactionalId, transactionVersion) === true;
-    const freshId = takesId ? await this.#options.nextProducerId() : null;
+    const needsNewId = machine?.endNeedsProducerId(seen.transactionalId, transactionVersion) === true;
+    const freshId = needsNewId ? await this.#options.nextProducerId() : null;
     // The result is ignored, because the next periodic check for timed-out transactions retries a failed abort.
     await this.#write(partition, (current) => current.abortTimedOut(seen, freshId));
   }
@@ -311,7 +312,7 @@ export class TransactionCoordinator {
     arm();
   }
 
-  #later(action: () => void): void {
+  #retryLater(action: () => void): void {
     const { clock } = this.#options;
     clock.at(clock.monotonicMs() + retryBackoffMs, () => {
       if (this.#isActive) action();
@@ -327,18 +328,18 @@ export class TransactionCoordinator {
     operation: (machine: TransactionStateMachine) => TransactionCoordinatorResult<T>,
   ): Promise<OperationResult<T>> {
     return new Promise((resolve) =>
-      this.#runtime.write(partition, operation, (code, value) => resolve(settled(code, value))),
+      this.#runtime.write(partition, operation, (code, value) => resolve(toOperationResult(code, value))),
     );
   }
 
   #read<T>(partition: number, query: (machine: TransactionStateMachine) => T): Promise<OperationResult<T>> {
     return new Promise((resolve) =>
-      this.#runtime.read(partition, query, (code, value) => resolve(settled(code, value))),
+      this.#runtime.read(partition, query, (code, value) => resolve(toOperationResult(code, value))),
     );
   }
 }
 
-function settled<T>(code: number, value: T | null): OperationResult<T> {
+function toOperationResult<T>(code: number, value: T | null): OperationResult<T> {
   if (code !== ErrorCode.NONE) return { errorCode: toCoordinatorErrorCode(code), value: null };
   // `value` may be null even on success, because some operations have no response.
   return { errorCode: ErrorCode.NONE, value: value as T };

@@ -35,7 +35,7 @@ export class TransactionJournal {
    * event says that the client ended the transaction.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
-    this.#of(transactionalId).by = by;
+    this.#samplingStateOf(transactionalId).by = by;
   }
 
   /** Called when a state change has been committed to the log. */
@@ -64,11 +64,11 @@ export class TransactionJournal {
 
   #ongoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
     const isBegun = before?.state !== 'Ongoing';
-    const sampling = this.#of(after.transactionalId);
+    const sampling = this.#samplingStateOf(after.transactionalId);
     if (isBegun) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
     if (!sampling.isSampled) return;
     const kind = isBegun ? 'transaction.began' : 'transaction.partitionsAdded';
-    const partitions = listed(after.partitions, isBegun ? null : (before?.partitions ?? null));
+    const partitions = toJournalPartitions(after.partitions, isBegun ? null : (before?.partitions ?? null));
     this.#journal.record({ kind, ...identityOf(after), partitions });
   }
 
@@ -77,14 +77,14 @@ export class TransactionJournal {
     decided: TransactionMetadata,
     { state, lastUpdateMs }: TransactionMetadata,
   ): void {
-    const sampling = this.#of(decided.transactionalId);
+    const sampling = this.#samplingStateOf(decided.transactionalId);
     sampling.isSampled ||= lastUpdateMs - decided.startMs >= longMs;
     const decision = state === 'PrepareCommit' || state === 'CompleteCommit' ? 'commit' : 'abort';
     if (decision === 'commit' && !sampling.isSampled) {
       if (kind === 'transaction.completed') sampling.untold += 1;
       return;
     }
-    const partitions = listed(decided.partitions, null);
+    const partitions = toJournalPartitions(decided.partitions, null);
     const { by, untold } = sampling;
     const startedWallMs = decided.startMs;
     this.#journal.record({ kind, ...identityOf(decided), decision, by, startedWallMs, partitions, untold });
@@ -111,7 +111,7 @@ export class TransactionJournal {
     return this.#begunInSecond <= sampledPerSecond;
   }
 
-  #of(transactionalId: string): SamplingState {
+  #samplingStateOf(transactionalId: string): SamplingState {
     const known = this.#ids.get(transactionalId) ?? { isSampled: false, untold: 0, by: 'client' };
     this.#ids.set(transactionalId, known);
     return known;
@@ -123,7 +123,7 @@ function identityOf({ transactionalId, producerId, producerEpoch }: TransactionM
 }
 
 /** Converts `partitions` to the sorted list format of journal events, omitting the partitions in `before`. */
-function listed(partitions: TransactionPartitions, before: TransactionPartitions | null) {
+function toJournalPartitions(partitions: TransactionPartitions, before: TransactionPartitions | null) {
   return [...partitions]
     .map(([topic, numbers]) => ({
       topic,

@@ -199,7 +199,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
       throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     }
     if (known === null) {
-      const created = newTransactionMetadata(transactionalId, required(freshId), timeoutMs, nowMs);
+      const created = newTransactionMetadata(transactionalId, requireFreshId(freshId), timeoutMs, nowMs);
       return this.#begin(bumpProducerEpoch(created, timeoutMs, expected?.producerEpoch ?? null, nowMs));
     }
     if (known.state === 'Ongoing') {
@@ -210,7 +210,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     }
     const isExhausted = isEpochExhausted(known.producerEpoch);
     if (isExhausted && (expected === null || expected.producerEpoch === known.producerEpoch)) {
-      return this.#begin(rotateProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
+      return this.#begin(rotateProducerId(known, requireFreshId(freshId), timeoutMs, expected !== null, nowMs));
     }
     // The request has an outdated epoch, and the stored epoch cannot be bumped any further. Fence the producer instead
     // of giving it a new producer id.
@@ -231,7 +231,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     clientVersion: number,
   ): TransactionCoordinatorResult<number> {
     const { transactionalId, producerId, producerEpoch } = identity;
-    const current = checked(this.#requireIdle(transactionalId), producerId, producerEpoch);
+    const current = requireCurrentProducer(this.#requireIdle(transactionalId), producerId, producerEpoch);
     if (current.state === 'Ongoing' && containsAllPartitions(current.partitions, added)) {
       return { records: [], response: ErrorCode.NONE };
     }
@@ -242,7 +242,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   /** Returns the partitions in the transaction according to the committed state, ignoring any pending change. */
   verify({ transactionalId, producerId, producerEpoch }: TransactionIdentity): TransactionPartitions {
     const entry = this.#entries.get(transactionalId);
-    const current = checked(entry?.committed ?? null, producerId, producerEpoch);
+    const current = requireCurrentProducer(entry?.committed ?? null, producerId, producerEpoch);
     if (isPrepared(current)) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
     return current.partitions;
   }
@@ -335,7 +335,11 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   }
 }
 
-function checked(current: TransactionMetadata | null, producerId: number, producerEpoch: number): TransactionMetadata {
+function requireCurrentProducer(
+  current: TransactionMetadata | null,
+  producerId: number,
+  producerEpoch: number,
+): TransactionMetadata {
   if (current === null || current.producerId !== producerId) {
     throw new CoordinatorError(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
   }
@@ -358,7 +362,7 @@ function isKnownProducer(
 }
 
 /** Returns the fresh producer id, or throws a retriable error if none was available. */
-function required(freshId: number | null): number {
+function requireFreshId(freshId: number | null): number {
   if (freshId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
   return freshId;
 }

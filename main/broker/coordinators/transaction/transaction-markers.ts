@@ -105,12 +105,12 @@ export class TransactionMarkerSender {
       for (const id of ids) {
         const leader = this.#options.leaderOf(topic, id);
         // A deleted partition needs no marker.
-        if (leader === 'gone') done(job, topic, id);
+        if (leader === 'gone') removeFromRemaining(job, topic, id);
         else put(byBroker, leader, topic, id);
       }
     }
     for (const [broker, found] of byBroker) {
-      if (broker === null) this.#later({ job, partitions: found });
+      if (broker === null) this.#retryLater({ job, partitions: found });
       else this.#enqueue(broker, { job, partitions: found });
     }
   }
@@ -126,10 +126,10 @@ export class TransactionMarkerSender {
     destination.isBusy = true;
     // Defer sending, so that all markers from this event-loop iteration share one request.
     const idle = destination;
-    this.#options.clock.soon(() => void this.#work(broker, idle));
+    this.#options.clock.soon(() => void this.#drainQueue(broker, idle));
   }
 
-  async #work(broker: number, destination: Destination): Promise<void> {
+  async #drainQueue(broker: number, destination: Destination): Promise<void> {
     while (!this.#isClosed && destination.queue.length > 0) {
       const parts = destination.queue.splice(0, partsPerRequestMax).filter(({ job }) => !job.isFinished);
       await this.#sendParts(broker, parts);
@@ -153,7 +153,7 @@ export class TransactionMarkerSender {
       response = await this.#options.send(broker, { markers });
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      for (const part of sent) this.#later(part);
+      for (const part of sent) this.#retryLater(part);
       return;
     }
     const codes = codesOf(response);
@@ -167,13 +167,13 @@ export class TransactionMarkerSender {
     for (const [topic, ids] of part.partitions) {
       for (const id of ids) {
         const code = codes.get(codeKey(job.decided.producerId, topic, id)) ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        if (isDone(code)) done(job, topic, id);
+        if (isDone(code)) removeFromRemaining(job, topic, id);
         // A newer coordinator or producer has taken over, so no more of these markers may be written.
         else if (isFenced(code)) return this.#cancel(job.decided.transactionalId);
         else failed.set(topic, [...(failed.get(topic) ?? []), id]);
       }
     }
-    if (failed.size > 0) this.#later({ job, partitions: failed });
+    if (failed.size > 0) this.#retryLater({ job, partitions: failed });
     this.#completeIfDone(job);
   }
 
@@ -183,7 +183,7 @@ export class TransactionMarkerSender {
     this.#options.onComplete(job.partition, job.decided);
   }
 
-  #later(part: Part): void {
+  #retryLater(part: Part): void {
     if (this.#isClosed || part.job.isFinished) return;
     this.#waiting.push(part);
     const { clock } = this.#options;
@@ -223,7 +223,7 @@ function isFenced(code: number): boolean {
   return code === ErrorCode.INVALID_PRODUCER_EPOCH || code === ErrorCode.TRANSACTION_COORDINATOR_FENCED;
 }
 
-function done({ remaining }: Job, topic: string, id: number): void {
+function removeFromRemaining({ remaining }: Job, topic: string, id: number): void {
   const ids = remaining.get(topic);
   ids?.delete(id);
   if (ids?.size === 0) remaining.delete(topic);

@@ -44,7 +44,7 @@ export function transactionRecord(metadata: TransactionMetadata, transactionVers
       nextProducerEpoch: noProducerEpoch,
       transactionTimeoutMs: metadata.timeoutMs,
       transactionStatus: transactionStates.indexOf(metadata.state),
-      transactionPartitions: metadata.state === 'Empty' ? null : inKafkasOrder(metadata.partitions),
+      transactionPartitions: metadata.state === 'Empty' ? null : sortInJavaHashOrder(metadata.partitions),
       transactionLastUpdateTimestampMs: metadata.lastUpdateMs,
       transactionStartTimestampMs: metadata.startMs,
       clientTransactionVersion: isFlexible ? metadata.clientVersion : 0,
@@ -57,7 +57,7 @@ export function transactionRecord(metadata: TransactionMetadata, transactionVers
  * Sorts topics and partitions in the iteration order of Java's hash tables, so that the record is byte-identical to
  * Kafka's.
  */
-function inKafkasOrder(partitions: TransactionPartitions): { topic: string; partitionIds: number[] }[] {
+function sortInJavaHashOrder(partitions: TransactionPartitions): { topic: string; partitionIds: number[] }[] {
   let count = 0;
   for (const ids of partitions.values()) count += ids.size;
   const partitionSlots = slotCount(count);

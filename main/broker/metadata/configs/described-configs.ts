@@ -141,7 +141,7 @@ export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConf
   const known = [...brokerConfigs.values()].filter(({ isInternal, name }) => isInternal !== true || given.has(name));
   return [
     ...known.map((definition) => describeBrokerConfig(definition, layers, () => true)),
-    ...unknown.map((name) => describeBrokerConfig(givenDefinition(name), layers, () => true)),
+    ...unknown.map((name) => describeBrokerConfig(fallbackDefinition(name), layers, () => true)),
   ];
 }
 
@@ -150,7 +150,7 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
   const isClusterWide = (synonym: ConfigSynonym): boolean =>
     synonym.source === ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG;
   return [...layers.clusterWide].map(([name, value]) => {
-    const definition = brokerConfigs.get(name) ?? givenDefinition(name);
+    const definition = brokerConfigs.get(name) ?? fallbackDefinition(name);
     const described = describeBrokerConfig(definition, layers, isClusterWide);
     return { ...described, value: described.isSensitive ? null : value };
   });
@@ -170,7 +170,7 @@ const throttles: ReadonlySet<string> = new Set([
  * Returns a definition for a setting that has a value but is not in `brokerConfigs`. An unknown setting is treated as a
  * password, because its value may be a secret.
  */
-function givenDefinition(name: string): ConfigDefinition {
+function fallbackDefinition(name: string): ConfigDefinition {
   if (throttles.has(name)) return { name, type: 'LONG' };
   return { name, type: findBrokerConfig(name)?.type ?? 'PASSWORD' };
 }

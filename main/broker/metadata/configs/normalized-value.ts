@@ -13,7 +13,7 @@ export function normalizeConfigValue(type: ConfigType, text: string): string {
     case 'INT':
     case 'SHORT':
     case 'LONG':
-      return wholeText(text.trim());
+      return integerText(text.trim());
     case 'DOUBLE':
       return doubleText(text.trim());
     case 'LIST':
@@ -29,7 +29,8 @@ export function normalizeConfigValue(type: ConfigType, text: string): string {
   }
 }
 
-const wholeText = (text: string): string => (/^[+-]?\d+$/.test(text) ? String(BigInt(text.replace(/^\+/, ''))) : text);
+const integerText = (text: string): string =>
+  /^[+-]?\d+$/.test(text) ? String(BigInt(text.replace(/^\+/, ''))) : text;
 
 function doubleText(text: string): string {
   const value = Number(text);

@@ -73,9 +73,9 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
 
 const noFeatures = { supported: [], finalized: [], finalizedEpoch: -1 };
 
-type Asked = { readonly authorization: string | undefined; readonly form: URLSearchParams };
+type TokenRequest = { readonly authorization: string | undefined; readonly form: URLSearchParams };
 
-async function startTokens(answer: (asked: Asked) => { status: number; body: unknown }): Promise<string> {
+async function startTokens(answer: (asked: TokenRequest) => { status: number; body: unknown }): Promise<string> {
   const server: Server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -102,9 +102,9 @@ const settingsFor = (bootstrap: string, changes: Partial<ExternalSettings>): Ext
   ...changes,
 });
 
-type Place = { readonly variables?: Record<string, string>; readonly files?: Record<string, string> };
+type FakeSources = { readonly variables?: Record<string, string>; readonly files?: Record<string, string> };
 
-function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecrets>, place: Place = {}) {
+function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecrets>, place: FakeSources = {}) {
   const { variables = {}, files = {} } = place;
   return resolveConnectionSettings(
     settings,
@@ -172,7 +172,7 @@ test('an MSK IAM login is signed with AWS keys from the form, the environment or
     ['AKIDENV', 'env+secret'],
     ['AKIDTEAM', 'team=secret'],
   ]);
-  const bootstrap = await startBroker((token) => judgeSignature(token, known));
+  const bootstrap = await startBroker((token) => verifySignature(token, known));
   const settings = settingsFor(bootstrap, { mechanism: 'AWS_MSK_IAM', awsRegion: 'eu-west-1', user: 'AKIDFORM' });
   expect(await loginOf(settings, { password: 'form/secret' })).toContain('logged in as AKIDFORM');
   expect(await loginOf(settings, { password: 'form/secret', sessionToken: 'a+b/c==' })).toContain('logged in');
@@ -211,7 +211,7 @@ test('a password can come from the environment, a secret file or a client config
 });
 
 /** Verifies a token as AWS does, by signing the URL again with the secret of its access key id. */
-function judgeSignature(token: string, secrets: ReadonlyMap<string, string>): string {
+function verifySignature(token: string, secrets: ReadonlyMap<string, string>): string {
   const url = new URL(Buffer.from(token, 'base64url').toString());
   const given = url.searchParams;
   const [keyId = '', date = '', region = '', service = '', end = ''] = (given.get('X-Amz-Credential') ?? '').split('/');

@@ -176,7 +176,7 @@ export class BrokerFleet {
   async #leave(brokerId: number, move: Move): Promise<void> {
     for (let round = 0; round < replicaHandoverRoundsMax; round++) {
       await this.#drain(brokerId, move);
-      if (await this.#retire(brokerId)) return;
+      if (await this.#stopAndUnregister(brokerId)) return;
     }
     throw brokerNotEmptyError(brokerId);
   }
@@ -188,7 +188,7 @@ export class BrokerFleet {
    * If a replica was assigned to the broker before it stopped, the method restarts the broker and returns false. The
    * caller must then move that replica away, because it may hold records.
    */
-  async #retire(brokerId: number): Promise<boolean> {
+  async #stopAndUnregister(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
     if (wasAlive) await this.#supervisor.stop(brokerId);
     let isGone = false;

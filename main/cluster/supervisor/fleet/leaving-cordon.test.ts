@@ -19,8 +19,8 @@ async function started() {
   const runtime = cluster.world.runtimeFor(200);
   const bootstrap = [1, 2, 3].map((each) => ({ host: `node-${each}`, port: 19091 + each }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'test' });
-  let noted: OriginalCordonedLogDirs = {};
-  const memory = { read: () => noted, write: (record: OriginalCordonedLogDirs) => void (noted = record) };
+  let savedCordons: OriginalCordonedLogDirs = {};
+  const memory = { read: () => savedCordons, write: (record: OriginalCordonedLogDirs) => void (savedCordons = record) };
   const settle = <Found>(work: Promise<Found>): Promise<Found> => cluster.world.settle(work);
   return {
     begin: () => new LeavingBrokerCordon(client, runtime.clock, memory),

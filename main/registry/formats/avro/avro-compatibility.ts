@@ -49,7 +49,7 @@ class Comparison {
   }
 
   #findIncompatibilities(reader: Type, writer: Type, path: Path): readonly Incompatibility[] {
-    if (writer.kind === 'union') return this.#writtenUnion(reader, writer.branches, path);
+    if (writer.kind === 'union') return this.#compareWriterUnion(reader, writer.branches, path);
     if (reader.kind === 'union') {
       const fits = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0);
       return fits ? [] : [missingBranch(writer, path)];
@@ -75,7 +75,7 @@ class Comparison {
   }
 
   /** The reader must accept every branch of the writer's union. */
-  #writtenUnion(reader: Type, branches: readonly AvroType[], path: Path): readonly Incompatibility[] {
+  #compareWriterUnion(reader: Type, branches: readonly AvroType[], path: Path): readonly Incompatibility[] {
     return branches.flatMap((branch, index) => {
       const found = this.compare(reader, branch, [...path, index]);
       return found.length === 0 || reader.kind !== 'union'
@@ -86,7 +86,7 @@ class Comparison {
 
   #fields(reader: RecordType, writer: RecordType, path: Path): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index) => {
-      const [written, another] = writtenFields(writer, field);
+      const [written, another] = matchingWriterFields(writer, field);
       if (another !== undefined) return [severalFields(field, [...path, 'fields', index])];
       if (written !== undefined) return this.compare(field.type, written.type, [...path, 'fields', index, 'type']);
       if (field.default !== undefined) return [];
@@ -100,7 +100,7 @@ class Comparison {
  * Returns the writer fields that match the reader field's name or one of its aliases. More than one match is an error,
  * as in the Java library.
  */
-function writtenFields(writer: RecordType, field: AvroField): readonly AvroField[] {
+function matchingWriterFields(writer: RecordType, field: AvroField): readonly AvroField[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
 

@@ -30,14 +30,14 @@ export function findJsonSchemaIncompatibilities(
   let found: Incompatibilities;
   do found = new Comparison(memo, 'reports').compare(writer, reader, []);
   while (memo.settle());
-  return isLenient ? found.filter(({ type }) => !lenient.has(type)) : found;
+  return isLenient ? found.filter(({ type }) => !typesIgnoredWhenLenient.has(type)) : found;
 }
 
 /**
  * The incompatibility types that the LENIENT policy ignores. That policy assumes that objects have only their declared
  * properties.
  */
-const lenient: ReadonlySet<string> = new Set([
+const typesIgnoredWhenLenient: ReadonlySet<string> = new Set([
   'ADDITIONAL_PROPERTIES_NARROWED',
   'ADDITIONAL_PROPERTIES_REMOVED',
   'REQUIRED_PROPERTY_WITH_DEFAULT_ADDED_TO_OPEN_CONTENT_MODEL',
@@ -55,15 +55,15 @@ type Pairs = Map<SchemaNode, Set<SchemaNode>>;
  * that are still assumed compatible are checked again.
  */
 class CompatibilityMemo {
-  readonly #refused: Pairs = new Map();
+  readonly #incompatiblePairs: Pairs = new Map();
   readonly #known: Pairs = new Map();
   /** Pairs that are still assumed to be compatible. */
-  #open: (readonly [was: Subschema, is: Subschema])[] = [];
+  #assumedCompatible: (readonly [was: Subschema, is: Subschema])[] = [];
 
   fits(was: Subschema, is: Subschema): boolean {
     const [old, next] = [was.node(), is.node()];
-    if (addPair(this.#known, old, next)) this.#open.push([was, is]);
-    return this.#refused.get(old)?.has(next) !== true;
+    if (addPair(this.#known, old, next)) this.#assumedCompatible.push([was, is]);
+    return this.#incompatiblePairs.get(old)?.has(next) !== true;
   }
 
   /**
@@ -74,14 +74,14 @@ class CompatibilityMemo {
     let hasChanged = false;
     for (let wasRefused = true; wasRefused; hasChanged ||= wasRefused) {
       wasRefused = false;
-      const open = this.#open;
-      this.#open = [];
+      const open = this.#assumedCompatible;
+      this.#assumedCompatible = [];
       for (const [was, is] of open) {
         const isFitting = new Comparison(this, 'judges').compare(was, is, []).length === 0;
-        if (isFitting) this.#open.push([was, is]);
-        else wasRefused = addPair(this.#refused, was.node(), is.node());
+        if (isFitting) this.#assumedCompatible.push([was, is]);
+        else wasRefused = addPair(this.#incompatiblePairs, was.node(), is.node());
       }
-      wasRefused ||= this.#open.length > open.length;
+      wasRefused ||= this.#assumedCompatible.length > open.length;
     }
     return hasChanged;
   }
@@ -167,8 +167,8 @@ class Comparison {
    * must accept all the values of at least one old part.
    */
   #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
-    const wasSum = old.criterion === 'allOf' || old.parts.length === 1;
-    return wasSum && old.parts.some((part) => this.#fits(part, wrapped(next)));
+    const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;
+    return wasConjunction && old.parts.some((part) => this.#fits(part, wrapped(next)));
   }
 
   #combined(old: CombinedNode, next: CombinedNode, path: SchemaPath): Incompatibilities {
@@ -202,7 +202,7 @@ class Comparison {
       ...[...names].flatMap((name) => newlyRequired(name, old, next, path)),
       ...[...names].flatMap((name) => this.#property(name, old, next, [...path, 'properties', name])),
       ...this.#dependencies(old, next, [...path, 'dependencies']),
-      ...this.#rests(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
+      ...this.#compareAdditional(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
       ...findTightenedLimits(old.limits, next.limits, path),
     ];
   }
@@ -293,7 +293,12 @@ class Comparison {
     });
   }
 
-  #rests(was: AdditionalConstraint, is: AdditionalConstraint, path: SchemaPath, kind: string): Incompatibilities {
+  #compareAdditional(
+    was: AdditionalConstraint,
+    is: AdditionalConstraint,
+    path: SchemaPath,
+    kind: string,
+  ): Incompatibilities {
     if (is === 'anything' || was === 'nothing') return [];
     if (is === 'nothing')
       return [createIncompatibility(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
@@ -313,7 +318,7 @@ class Comparison {
     return [
       ...this.#items(old.items, next.items, [...path, 'items']),
       ...itemIncompatibilities.flat(),
-      ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
+      ...this.#compareAdditional(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
       ...findTightenedLimits(old.limits, next.limits, path),
       ...(isUniqueNow
         ? [createIncompatibility('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')]

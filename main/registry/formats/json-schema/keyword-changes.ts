@@ -55,8 +55,8 @@ function multiples(was: string | null, is: string | null, path: SchemaPath): Inc
  */
 function isMultiple(number: string, of: string): boolean {
   const digits = Math.max(...[number, of].map((each) => each.split('.')[1]?.length ?? 0));
-  const whole = (text: string) => Math.round(Number(text) * 10 ** digits);
-  return whole(of) !== 0 && whole(number) % whole(of) === 0;
+  const scaleToInteger = (text: string) => Math.round(Number(text) * 10 ** digits);
+  return scaleToInteger(of) !== 0 && scaleToInteger(number) % scaleToInteger(of) === 0;
 }
 
 export function findRemovedEnumValues(

@@ -7,28 +7,31 @@ import { InvalidSchema } from '../parsed-schema.ts';
 /** Draft 6 is treated as 7, and 2019-09 as 2020-12. */
 export type JsonSchemaDraft = 4 | 7 | 2020;
 
-type Form = readonly [what: string, fits: (value: Json) => boolean];
+type KeywordRule = readonly [what: string, fits: (value: Json) => boolean];
 
 const isText = (value: Json): boolean => typeof value === 'string';
 const isSchema = (value: Json): boolean => typeof value === 'boolean' || isObject(value);
 const isMapOf = (fits: (value: Json) => boolean) => (value: Json) => isObject(value) && [...value.values()].every(fits);
 
-const text: Form = ['a string', isText];
-const flag: Form = ['true or false', (value) => typeof value === 'boolean'];
-const number: Form = ['a number', (value) => value instanceof JsonNumber];
-const whole: Form = ['a whole number', (value) => value instanceof JsonNumber && /^-?\d+$/.test(value.text)];
-const notZero: Form = ['a number, and not 0', (value) => value instanceof JsonNumber && Number(value.text) !== 0];
-const names: Form = ['a list of names', (value) => isArray(value) && value.every(isText)];
-const schema: Form = ['a schema: an object in braces, true or false', isSchema];
-const schemas: Form = ['an object that has a schema for each name', isMapOf(isSchema)];
-const pattern: Form = ['a regular expression', (value) => typeof value === 'string' && !isUnterminated(value)];
-const patterns: Form = [
+const text: KeywordRule = ['a string', isText];
+const flag: KeywordRule = ['true or false', (value) => typeof value === 'boolean'];
+const number: KeywordRule = ['a number', (value) => value instanceof JsonNumber];
+const integer: KeywordRule = ['a whole number', (value) => value instanceof JsonNumber && /^-?\d+$/.test(value.text)];
+const notZero: KeywordRule = [
+  'a number, and not 0',
+  (value) => value instanceof JsonNumber && Number(value.text) !== 0,
+];
+const names: KeywordRule = ['a list of names', (value) => isArray(value) && value.every(isText)];
+const schema: KeywordRule = ['a schema: an object in braces, true or false', isSchema];
+const schemas: KeywordRule = ['an object that has a schema for each name', isMapOf(isSchema)];
+const pattern: KeywordRule = ['a regular expression', (value) => typeof value === 'string' && !isUnterminated(value)];
+const patterns: KeywordRule = [
   'an object that has a schema for each regular expression',
   (value) => isObject(value) && [...value].every(([key, each]) => !isUnterminated(key) && isSchema(each)),
 ];
-const nameLists: Form = ['an object that has a list of names for each name', isMapOf(names[1])];
+const nameLists: KeywordRule = ['an object that has a list of names for each name', isMapOf(names[1])];
 
-const always: Readonly<Record<string, Form>> = {
+const always: Readonly<Record<string, KeywordRule>> = {
   $ref: text,
   title: text,
   description: text,
@@ -41,7 +44,7 @@ const always: Readonly<Record<string, Form>> = {
   minimum: number,
 };
 const counts = ['maxLength', 'minLength', 'maxItems', 'minItems', 'maxProperties', 'minProperties'] as const;
-const countsAs = (form: Form) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
+const countsAs = (form: KeywordRule) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
 const since7 = {
   exclusiveMaximum: number,
   exclusiveMinimum: number,
@@ -52,9 +55,9 @@ const since7 = {
   if: schema,
 };
 
-const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, Form>>>> = {
-  4: { ...always, ...countsAs(whole), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
-  7: { ...always, ...countsAs(whole), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
+const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRule>>>> = {
+  4: { ...always, ...countsAs(integer), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
+  7: { ...always, ...countsAs(integer), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
   2020: {
     ...always,
     ...countsAs(number),

@@ -137,7 +137,7 @@ export class JsonSchemaLoader {
 
   /** Builds one node for each independent group of keywords. */
   #parts(given: JsonLocation & { readonly json: JsonObject }): SchemaNode[] {
-    const json = this.#isModern ? modern(given.json) : withoutKeys(given.json, modernKeywords);
+    const json = this.#isModern ? normalizeModernKeywords(given.json) : withoutKeys(given.json, modernKeywords);
     const location = { ...given, json };
     const parts: SchemaNode[] = [];
     const values = json.get('enum');
@@ -251,7 +251,7 @@ export class JsonSchemaLoader {
 /**
  * Normalizes a schema of draft 2019-09 or later: drops keywords that have no effect, and defaults `minContains` to 1.
  */
-function modern(json: JsonObject): JsonObject {
+function normalizeModernKeywords(json: JsonObject): JsonObject {
   const isEmpty = (keyword: string): boolean => {
     const value = json.get(keyword);
     return isObject(value) && value.size === 0;

@@ -86,7 +86,7 @@ class Comparison {
     location: SchemaLocation,
   ): readonly Incompatibility[] {
     const [is, was] = [reader.get(number), writer.get(number)];
-    const at = (field: PlacedField) => `${location.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
+    const at = (field: FieldWithOneof) => `${location.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
     if (is !== undefined && was !== undefined) return this.#types(is.field, was.field, { ...location, path: at(is) });
     if (is !== undefined) {
       if (is.field.label !== 'required') return [];
@@ -141,7 +141,7 @@ class Comparison {
       `field "${field}" was ${writer} and is ${reader}`,
     );
     if (is.localName !== was.localName) return [changed];
-    const inside = this.#referred(is, was);
+    const inside = this.#compareImported(is, was);
     return inside.length === 0 ? [] : [...inside, changed];
   }
 
@@ -149,7 +149,7 @@ class Comparison {
    * Compares the message types of two fields if either type is imported. Types that the file itself defines are
    * compared by `types`.
    */
-  #referred(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
+  #compareImported(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;
     if (!(reader.isForeign || writer.isForeign) || this.#seen.has(pair)) return [];
     this.#seen.add(pair);
@@ -159,11 +159,11 @@ class Comparison {
   }
 }
 
-type PlacedField = { readonly field: FieldDeclaration; readonly oneof: string | null };
-type FieldsByNumber = ReadonlyMap<number, PlacedField>;
+type FieldWithOneof = { readonly field: FieldDeclaration; readonly oneof: string | null };
+type FieldsByNumber = ReadonlyMap<number, FieldWithOneof>;
 
 function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber {
-  const placed: PlacedField[] = [
+  const placed: FieldWithOneof[] = [
     ...fields.map((field) => ({ field, oneof: null })),
     ...oneofs.flatMap(({ name, fields: own }) => own.map((field) => ({ field, oneof: name }))),
   ];

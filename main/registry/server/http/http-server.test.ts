@@ -11,10 +11,10 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-type Answer = { readonly status: number | undefined; readonly type: string | undefined; readonly body: unknown };
+type TestResponse = { readonly status: number | undefined; readonly type: string | undefined; readonly body: unknown };
 
 /** Sends a request with node:http, because `fetch` would add headers of its own. */
-function ask(headers: Record<string, string>, body = '', method = 'POST'): Promise<Answer> {
+function sendRequest(headers: Record<string, string>, body = '', method = 'POST'): Promise<TestResponse> {
   return new Promise((resolve, reject) => {
     const sent = request({ port: server.port, host: '127.0.0.1', path: '/subjects', method, headers }, (response) => {
       let text = '';
@@ -36,7 +36,7 @@ test.each([
   [{ accept: 'text/html, application/vnd.schemaregistry+json;q=0.5' }, 'application/vnd.schemaregistry+json'],
   [{ accept: 'application/json;q=0.5, application/vnd.schemaregistry.v1+json' }, ours],
 ])('responds to the request headers %j with the content type %s', async (headers, type) => {
-  expect(await ask(headers)).toMatchObject({ status: 200, type });
+  expect(await sendRequest(headers)).toMatchObject({ status: 200, type });
 });
 
 test.each([
@@ -45,13 +45,13 @@ test.each([
   ['a script of a web page', { origin: 'https://example.org' }, 403],
   ['a page that gave this machine a name of its own', { host: 'evil.example.org:8081' }, 403],
 ])('rejects %s', async (_name, headers, status) => {
-  expect(await ask(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
+  expect(await sendRequest(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
 });
 
 test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:8081', 'registry:8081'])(
   'accepts the Host header %s',
   async (host) => {
-    expect(await ask({ host }, '{}')).toMatchObject({
+    expect(await sendRequest({ host }, '{}')).toMatchObject({
       status: 200,
       body: { method: 'POST', url: '/subjects', body: '{}' },
     });
@@ -59,5 +59,5 @@ test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:80
 );
 
 test('rejects an oversized body', async () => {
-  expect(await ask({}, ' '.repeat(5_000_000))).toMatchObject({ status: 413 });
+  expect(await sendRequest({}, ' '.repeat(5_000_000))).toMatchObject({ status: 413 });
 });

@@ -26,7 +26,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       {
         method: 'GET',
         answer: (call) => {
-          const subject = settingOf(call);
+          const subject = settingScopeOf(call);
           if (subject === null || call.isSet('defaultToGlobal'))
             return orderConfigFields(resolveEffectiveConfig(state, subject));
           const config = state.config(subject);
@@ -51,20 +51,20 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
           const cleared = [...body]
             .filter(([key, value]) => value === null && key !== 'compatibilityLevel')
             .map(([key]) => (key === 'compatibility' ? 'compatibilityLevel' : key));
-          const config = await write(() => updateConfig(state, settingOf(call), { changes, cleared }));
+          const config = await write(() => updateConfig(state, settingScopeOf(call), { changes, cleared }));
           return configUpdateResponse(config);
         },
       },
       {
         method: 'DELETE',
-        answer: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingOf(call)))),
+        answer: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingScopeOf(call)))),
       },
     ]),
     ...globalAndSubjectRoutes('/mode', [
       {
         method: 'GET',
         answer: (call) => {
-          const subject = settingOf(call);
+          const subject = settingScopeOf(call);
           const own = state.mode(subject);
           if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
             throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
@@ -77,13 +77,13 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
         answer: async (call) => {
           const mode = call.body.get('mode');
           if (typeof mode !== 'string') throw new RegistryError('invalidMode', '"mode" is missing');
-          return { mode: await write(() => updateMode(state, settingOf(call), mode, call.isSet('force'))) };
+          return { mode: await write(() => updateMode(state, settingScopeOf(call), mode, call.isSet('force'))) };
         },
       },
       {
         method: 'DELETE',
         answer: async (call) => ({
-          mode: await write(() => deleteMode(state, settingOf(call), call.isSet('recursive'))),
+          mode: await write(() => deleteMode(state, settingScopeOf(call), call.isSet('recursive'))),
         }),
       },
     ]),
@@ -101,7 +101,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
 }
 
 /** Returns the subject or context that a setting applies to, or null for the global setting. */
-function settingOf(call: RouteRequest): string | null {
+function settingScopeOf(call: RouteRequest): string | null {
   const subject = canonicalSubject(call.parameter('subject'));
   return subject === '' ? null : subject;
 }

@@ -35,7 +35,7 @@ export function deleteVersion(
   return {
     records: [
       { type: 'schema', subject, version: number, value: null },
-      ...(isLast ? withoutSettings(state, subject) : []),
+      ...(isLast ? settingTombstones(state, subject) : []),
     ],
     answer: number,
   };
@@ -69,7 +69,7 @@ export function deleteSubject(
   const records = answer
     .toReversed()
     .map((version): RegistryRecord => ({ type: 'schema', subject, version, value: null }));
-  return { records: [...records, ...withoutSettings(state, subject)], answer };
+  return { records: [...records, ...settingTombstones(state, subject)], answer };
 }
 
 export function deleteContext(state: RegistryState, context: string): WriteDecision<null> {
@@ -80,7 +80,7 @@ export function deleteContext(state: RegistryState, context: string): WriteDecis
   return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], answer: null };
 }
 
-function withoutSettings(state: RegistryState, subject: string): readonly RegistryRecord[] {
+function settingTombstones(state: RegistryState, subject: string): readonly RegistryRecord[] {
   return [
     ...(state.mode(subject) === null ? [] : [{ type: 'mode', subject, value: null } as const]),
     ...(state.config(subject) === null ? [] : [{ type: 'config', subject, value: null } as const]),

@@ -106,7 +106,7 @@ export class SchemaRegistrationService {
     const versions = this.#state.versions(subject, 'all');
     const live = versions.filter(({ deleted }) => !deleted);
     const next = (versions.at(-1)?.version ?? 0) + 1;
-    const complete = isImportMode(mode) ? sent : completed(sent, live.at(-1) ?? null, config, next);
+    const complete = isImportMode(mode) ? sent : withInheritedFields(sent, live.at(-1) ?? null, config, next);
     if (complete.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
     const isChecked = config.validateNewSchemas !== false && !isImportMode(mode);
     const prepared = this.#prepare(subject, complete, config, options.normalize && !isImportMode(mode), isChecked);
@@ -118,7 +118,7 @@ export class SchemaRegistrationService {
     if (sent.version > 0 && sent.version !== next && !isImportMode(mode)) {
       throw new RegistryError('invalidSchema', `version ${sent.version} is not the next one, which is ${next}`);
     }
-    return this.#added(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
+    return this.#addVersion(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
   }
 
   /** Checks a schema against the given versions. Returns null if it is compatible. */
@@ -184,7 +184,7 @@ export class SchemaRegistrationService {
     throw new RegistryError('incompatible', message);
   }
 
-  #added(
+  #addVersion(
     subject: string,
     { stored }: Prepared,
     given: { id: number | null; version: number },
@@ -201,7 +201,7 @@ export class SchemaRegistrationService {
     const isNewContext = !this.#state.contexts().includes(context) && context !== defaultContext;
     const records: RegistryRecord[] = [
       ...(isNewContext ? [{ type: 'context', context, isDeleted: false } as const] : []),
-      ...this.#replaced(value),
+      ...this.#tombstonesForReplaced(value),
       { type: 'schema', subject, version: given.version, value },
     ];
     return { records, answer: { ...value, guid } };
@@ -211,7 +211,7 @@ export class SchemaRegistrationService {
    * When a soft-deleted schema is registered again, returns tombstones that permanently delete its old versions in this
    * subject. A version that another schema references is kept.
    */
-  #replaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
+  #tombstonesForReplaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
     return this.#state
       .versions(subject, 'deleted')
       .filter((each) => each.id === id && each.version < version)
@@ -224,7 +224,7 @@ export class SchemaRegistrationService {
  * Completes a submitted schema. Fields that the client omitted are taken from the subject's latest version and its
  * config.
  */
-function completed(
+function withInheritedFields(
   sent: SubmittedSchema,
   latest: SchemaVersion | null,
   config: StoredConfig,
@@ -268,10 +268,10 @@ function sortedReferences(references: readonly SchemaReference[]): readonly Sche
     references.map(({ name, subject, version }) => [printJson([name, subject, version]), { name, subject, version }]),
   );
   return [...byText.values()].sort(
-    (a, b) => compared(a.subject, b.subject) || a.version - b.version || compared(a.name, b.name),
+    (a, b) => compareStrings(a.subject, b.subject) || a.version - b.version || compareStrings(a.name, b.name),
   );
 }
 
-function compared(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

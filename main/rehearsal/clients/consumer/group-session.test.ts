@@ -3,14 +3,14 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { GroupSession, RejoinRequired } from './group-session.ts';
 
 function joined() {
-  const told: string[] = [];
+  const marks: string[] = [];
   let losses = 0;
   const session = new GroupSession(
-    (_, text) => void told.push(text),
+    (_, text) => void marks.push(text),
     () => (losses += 1),
   );
   Object.assign(session, { memberId: 'm', generation: 4, mustRejoin: false });
-  return { session, told, losses: () => losses };
+  return { session, told: marks, losses: () => losses };
 }
 
 test('keeps the member id and partitions on REBALANCE_IN_PROGRESS', () => {
@@ -33,8 +33,8 @@ test('ILLEGAL_GENERATION drops the partitions, and UNKNOWN_MEMBER_ID also clears
 });
 
 test('leaves the membership unchanged on other coordinator errors', () => {
-  const { session, told } = joined();
+  const { session, told: marks } = joined();
   expect(() => session.check(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)).toThrow('COORDINATOR_LOAD_IN_PROGRESS');
   expect(session).toMatchObject({ memberId: 'm', generation: 4, mustRejoin: false });
-  expect(told).toEqual([]);
+  expect(marks).toEqual([]);
 });

@@ -180,7 +180,7 @@ export class ConsumerPollLoop {
       const slice = names.slice(start, start + sliceRecords);
       const isLast = start + sliceRecords >= names.length;
       const offsets = slice.map((each) => each.offset);
-      if (!(await this.#canHandle(partition, offsets, records))) return;
+      if (!(await this.#handlePoisonRecord(partition, offsets, records))) return;
       await this.#work(slice.length);
       if (!isStillAssigned()) return;
       position = isLast ? nextOffset : (slice.at(-1)?.offset ?? position) + 1;
@@ -218,7 +218,7 @@ export class ConsumerPollLoop {
    * Handles a poison record among `offsets` by sending it to the dead letter topic. If the group has no such topic,
    * crashes the consumer and returns false.
    */
-  async #canHandle(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
+  async #handlePoisonRecord(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
     const { topic, firstUnhandled, deadLetterTopic, died, control, addMark } = this.#options;
     const offset = firstUnhandled(partition, offsets);
     if (offset === null) return true;

@@ -34,7 +34,7 @@ export class ProducerMetadata {
   #isStale = false;
   #refreshedMs = 0;
   /** The number of consecutive refreshes that failed or changed nothing. It determines the backoff. */
-  #fruitlessRefreshes = 0;
+  #unchangedRefreshes = 0;
   #nextMs = 0;
 
   constructor(options: ProducerMetadataOptions) {
@@ -109,11 +109,11 @@ export class ProducerMetadata {
     const { random, client, settings, topics, onRefreshed } = this.#options;
     this.#isRefreshing = true;
     let isDone = false;
-    this.#fruitlessRefreshes += 1;
+    this.#unchangedRefreshes += 1;
     try {
       const hasChanged = await client.refresh(topics());
       // Reset the backoff unless this refresh was looking for a new leader and found no change.
-      if (hasChanged || !this.#isStale) this.#fruitlessRefreshes = 0;
+      if (hasChanged || !this.#isStale) this.#unchangedRefreshes = 0;
       this.noteFresh();
       isDone = true;
       onRefreshed();
@@ -123,7 +123,7 @@ export class ProducerMetadata {
     this.#isRefreshing = false;
     // Back off exponentially even after a successful refresh, because the metadata may still name the old leader
     // (KIP-580).
-    this.#scheduleNextRequest(isDone, retryBackoffMs(settings, Math.max(this.#fruitlessRefreshes, 1), random));
+    this.#scheduleNextRequest(isDone, retryBackoffMs(settings, Math.max(this.#unchangedRefreshes, 1), random));
   }
 
   #scheduleNextRequest(isDone: boolean, backoffMs: number): void {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findProducerPreset, type ProducerSettings } from '../producer-presets.ts';
 import { RecordAccumulator } from './record-accumulator.ts';
 
-const place = { topic: 'orders', partition: 0 };
+const topicPartition = { topic: 'orders', partition: 0 };
 const record = { key: null, value: Buffer.alloc(100), timestamp: 0 };
 
 function accumulatorWith(settings: Partial<ProducerSettings>): RecordAccumulator {
@@ -25,14 +25,14 @@ function firstOf(accumulator: RecordAccumulator) {
 
 test('append returns a send time only when a batch is created or becomes full', () => {
   const accumulator = accumulatorWith({ batchSize: 350 });
-  expect(accumulator.append(place, record, 120, null, 1000)).toBe(1020);
-  expect(accumulator.append(place, record, 120, null, 1001)).toBeNull();
-  expect(accumulator.append(place, record, 120, null, 1002)).toBe(1002);
+  expect(accumulator.append(topicPartition, record, 120, null, 1000)).toBe(1020);
+  expect(accumulator.append(topicPartition, record, 120, null, 1001)).toBeNull();
+  expect(accumulator.append(topicPartition, record, 120, null, 1002)).toBe(1002);
 });
 
 test('a rejected batch waits for its backoff, unless the partition has a newer leader', () => {
   const accumulator = accumulatorWith({});
-  accumulator.append(place, record, 120, null, 1000);
+  accumulator.append(topicPartition, record, 120, null, 1000);
   const { queue, batch } = firstOf(accumulator);
   Object.assign(batch, { attempts: 1, leaderEpoch: 3, notBeforeMs: 1500 });
   expect(accumulator.dueMs(queue, batch, 3)).toBe(1500);
@@ -41,7 +41,7 @@ test('a rejected batch waits for its backoff, unless the partition has a newer l
 
 test('room() resolves when a batch is removed', async () => {
   const accumulator = accumulatorWith({ bufferMemory: 100 });
-  accumulator.append(place, record, 120, null, 1000);
+  accumulator.append(topicPartition, record, 120, null, 1000);
   expect(accumulator.hasRoom).toBe(false);
   const room = accumulator.room();
   const { queue, batch } = firstOf(accumulator);

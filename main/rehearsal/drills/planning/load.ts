@@ -3,7 +3,7 @@
 import {
   findProducerPreset,
   presets,
-  propertyNames,
+  producerPropertyNames,
   type ProducerSettings,
   type ProducerSettingName,
 } from '../../clients/producer-presets.ts';
@@ -59,11 +59,11 @@ export function planProducers({ file, names, problem }: PlanningContext): Produc
       unknown
     >;
     for (const [key, value] of Object.entries(producer.settings)) {
-      const known = Object.entries(propertyNames).find(([camel, kafka]) => key === camel || key === kafka)?.[0];
+      const known = Object.entries(producerPropertyNames).find(([camel, kafka]) => key === camel || key === kafka)?.[0];
       if (known === undefined) {
         problem(
           ['producers', name, 'settings', key],
-          `"${key}" is not one of ${Object.values(propertyNames).join(', ')}`,
+          `"${key}" is not one of ${Object.values(producerPropertyNames).join(', ')}`,
         );
         continue;
       }

@@ -1,6 +1,6 @@
 <!-- Lists the ways in which a clone differs from its source. Long lists of names are collapsed. -->
 <script lang="ts">
-  import { cloneNoteHeadings, describeNote } from '../../../../main/contract/clone-text.ts';
+  import { cloneNoteHeadings, describeCloneNote } from '../../../../main/contract/clone-text.ts';
   import type { CloneNote } from '../../../../main/contract/clone-views.ts';
 
   const { notes }: { notes: readonly CloneNote[] } = $props();
@@ -17,10 +17,10 @@
           <li>
             {#if note.subjects.length > shownSubjects}
               <details>
-                <summary>{describeNote(note, shownSubjects)}</summary>
+                <summary>{describeCloneNote(note, shownSubjects)}</summary>
                 {note.subjects.slice(shownSubjects).join(', ')}
               </details>
-            {:else}{describeNote(note)}{/if}
+            {:else}{describeCloneNote(note)}{/if}
           </li>
         {/each}
       </ul>

@@ -1,7 +1,7 @@
 // Input and output types of the server-side assignors for consumer groups. Assignors are pure and deterministic. They
 // receive the members sorted by id, so that every coordinator computes the same result.
 
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 
 export type AssignorMember = {
   readonly memberId: string;
@@ -9,7 +9,7 @@ export type AssignorMember = {
   /** The ids of the existing topics that the member subscribes to. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
-  readonly target: TopicPartitions;
+  readonly target: PartitionsByTopicId;
 };
 
 export type AssignmentSpec = {
@@ -20,7 +20,7 @@ export type AssignmentSpec = {
 };
 
 /** Returns the new target assignment of each member, keyed by member id. */
-export type Assignor = (spec: AssignmentSpec) => Map<string, TopicPartitions>;
+export type Assignor = (spec: AssignmentSpec) => Map<string, PartitionsByTopicId>;
 
 export type MutableTopicPartitions = Map<string, Set<number>>;
 

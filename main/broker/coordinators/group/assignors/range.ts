@@ -2,7 +2,7 @@
 // instance id, and the others follow by member id. Topics with the same partition count and subscribers are split
 // identically, which co-partitioned joins rely on. The assignor is not sticky.
 
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 
 type TopicShare = {
@@ -13,7 +13,7 @@ type TopicShare = {
   nextPartition: number;
 };
 
-export function assignRange({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
+export function assignRange({ members, partitionCount }: AssignmentSpec): Map<string, PartitionsByTopicId> {
   const shares = new Map<string, TopicShare>();
   for (const { subscribedTopicIds } of members) {
     for (const topicId of subscribedTopicIds) {
@@ -25,7 +25,7 @@ export function assignRange({ members, partitionCount }: AssignmentSpec): Map<st
     }
   }
   for (const share of shares.values()) share.extraCount = share.partitionCount % share.memberCount;
-  const targets = new Map<string, TopicPartitions>();
+  const targets = new Map<string, PartitionsByTopicId>();
   for (const { memberId, subscribedTopicIds } of [...members].sort(byInstanceThenMember)) {
     const target = new Map<string, Set<number>>();
     for (const topicId of subscribedTopicIds) {

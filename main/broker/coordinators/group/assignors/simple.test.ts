@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import { runSimpleShareAssignor } from './simple.ts';
 
 const topic = 'orders';
-const partitions = (count: number): TopicPartitions =>
+const partitions = (count: number): PartitionsByTopicId =>
   new Map([[topic, new Set(Array.from({ length: count }, (_, index) => index))]]);
 
-function members(count: number, targets: ReadonlyMap<string, TopicPartitions> = new Map()) {
+function members(count: number, targets: ReadonlyMap<string, PartitionsByTopicId> = new Map()) {
   return Array.from({ length: count }, (_, index) => {
     const memberId = `m${index}`;
     return { memberId, subscribedTopicIds: new Set([topic]), target: targets.get(memberId) ?? new Map() };
   });
 }
 
-const sizes = (targets: ReadonlyMap<string, TopicPartitions>): number[] =>
+const sizes = (targets: ReadonlyMap<string, PartitionsByTopicId>): number[] =>
   [...targets.values()].map((target) => target.get(topic)?.size ?? 0);
 
 it('divides the partitions when there are fewer members than partitions', () => {

@@ -2,7 +2,7 @@
 // there are more members than partitions, several members share each partition. Existing assignments are kept as far as
 // balance allows. The assignor is pure and deterministic.
 
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import { addPartition, type MutableTopicPartitions } from './assignor.ts';
 
 export type ShareAssignorMember = {
@@ -10,11 +10,11 @@ export type ShareAssignorMember = {
   /** The ids of the existing topics that the member subscribes to. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
-  readonly target: TopicPartitions;
+  readonly target: PartitionsByTopicId;
 };
 
-type Slot = { readonly topicId: string; readonly partition: number; readonly holders: Set<Share> };
-type Share = { readonly memberId: string; readonly wanted: number; readonly slots: Set<Slot> };
+type Slot = { readonly topicId: string; readonly partition: number; readonly holders: Set<MemberAllocation> };
+type MemberAllocation = { readonly memberId: string; readonly wanted: number; readonly slots: Set<Slot> };
 
 /**
  * Returns target assignments keyed by member id. `assignable` holds the partitions whose share state is initialized,
@@ -22,16 +22,16 @@ type Share = { readonly memberId: string; readonly wanted: number; readonly slot
  */
 export function runSimpleShareAssignor(
   members: readonly ShareAssignorMember[],
-  assignable: TopicPartitions,
+  assignable: PartitionsByTopicId,
   isHomogeneous: boolean,
-): Map<string, TopicPartitions> {
+): Map<string, PartitionsByTopicId> {
   const targets = new Map<string, MutableTopicPartitions>(members.map(({ memberId }) => [memberId, new Map()]));
   const topicIds = new Set(members.flatMap(({ subscribedTopicIds }) => [...subscribedTopicIds]));
-  if (isHomogeneous) shareOut(members, topicIds, assignable, targets);
+  if (isHomogeneous) distributePartitions(members, topicIds, assignable, targets);
   else {
     for (const topicId of topicIds) {
       const subscribed = members.filter(({ subscribedTopicIds }) => subscribedTopicIds.has(topicId));
-      shareOut(subscribed, new Set([topicId]), assignable, targets);
+      distributePartitions(subscribed, new Set([topicId]), assignable, targets);
     }
   }
   return targets;
@@ -41,21 +41,21 @@ export function runSimpleShareAssignor(
  * Distributes the partitions of `topicIds` among `members` and adds them to `targets`. Every member must subscribe to
  * all of these topics.
  */
-function shareOut(
+function distributePartitions(
   members: readonly ShareAssignorMember[],
   topicIds: ReadonlySet<string>,
-  assignable: TopicPartitions,
+  assignable: PartitionsByTopicId,
   targets: ReadonlyMap<string, MutableTopicPartitions>,
 ): void {
   const slots: Slot[] = [...topicIds].flatMap((topicId) =>
     [...(assignable.get(topicId) ?? [])]
       .sort((a, b) => a - b)
-      .map((partition) => ({ topicId, partition, holders: new Set<Share>() })),
+      .map((partition) => ({ topicId, partition, holders: new Set<MemberAllocation>() })),
   );
   if (slots.length === 0 || members.length === 0) return;
   const holdersPerSlot = Math.ceil(members.length / slots.length);
   const perMember = (holdersPerSlot * slots.length) / members.length;
-  const shares: Share[] = members.map(({ memberId }, index) => ({
+  const shares: MemberAllocation[] = members.map(({ memberId }, index) => ({
     memberId,
     wanted: Math.ceil(perMember * (index + 1)) - Math.ceil(perMember * index),
     slots: new Set(),
@@ -70,7 +70,7 @@ function shareOut(
 
 function keepWhatFits(
   members: readonly ShareAssignorMember[],
-  shares: readonly Share[],
+  shares: readonly MemberAllocation[],
   slots: readonly Slot[],
   holdersPerSlot: number,
 ): void {
@@ -85,7 +85,7 @@ function keepWhatFits(
 }
 
 /** Assigns the remaining partitions round-robin to members that are below their quota. */
-function fill(shares: readonly Share[], slots: readonly Slot[], holdersPerSlot: number): void {
+function fill(shares: readonly MemberAllocation[], slots: readonly Slot[], holdersPerSlot: number): void {
   let unfilled = shares.filter((share) => share.slots.size < share.wanted);
   let next = 0;
   for (const slot of slots) {
@@ -110,7 +110,7 @@ function fill(shares: readonly Share[], slots: readonly Slot[], holdersPerSlot: 
   }
 }
 
-function give(share: Share, slot: Slot): void {
+function give(share: MemberAllocation, slot: Slot): void {
   share.slots.add(slot);
   slot.holders.add(share);
 }

@@ -2,7 +2,7 @@
 // unassigned partitions to its least loaded subscribers. It then moves partitions from the most to the least loaded
 // subscribers, until no move improves the balance or the round limit is reached.
 
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';
 
 /** The maximum number of balancing passes over all topics, as in Kafka. */
@@ -17,7 +17,10 @@ type Topic = {
   readonly owners: Int32Array;
 };
 
-export function assignUniformHeterogeneous({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
+export function assignUniformHeterogeneous({
+  members,
+  partitionCount,
+}: AssignmentSpec): Map<string, PartitionsByTopicId> {
   const subscribers = new Map<string, number[]>();
   for (const [index, { subscribedTopicIds }] of members.entries()) {
     for (const topicId of subscribedTopicIds) {
@@ -31,7 +34,7 @@ export function assignUniformHeterogeneous({ members, partitionCount }: Assignme
     subscribers: indexes,
     owners: new Int32Array(partitionCount(topicId)).fill(noOwner),
   }));
-  topics.sort(byPressure);
+  topics.sort(byPartitionsPerSubscriber);
   const byId = new Map(topics.map((topic) => [topic.topicId, topic]));
   const loads = new Int32Array(members.length);
   for (const [index, { subscribedTopicIds, target }] of members.entries()) {
@@ -62,7 +65,7 @@ function increase(loads: Int32Array, index: number, by: number): void {
 }
 
 /** Sorts topics by most partitions per subscriber, then by fewest subscribers. */
-function byPressure(a: Topic, b: Topic): number {
+function byPartitionsPerSubscriber(a: Topic, b: Topic): number {
   const pressure = b.owners.length / b.subscribers.length - a.owners.length / a.subscribers.length;
   if (pressure !== 0) return pressure;
   return a.subscribers.length - b.subscribers.length || (a.topicId < b.topicId ? -1 : 1);

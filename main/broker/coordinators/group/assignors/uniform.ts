@@ -2,15 +2,15 @@
 // existing assignments are kept as far as that allows. Groups with different subscriptions are handled in
 // uniform-mixed.ts.
 
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';
 import { assignUniformHeterogeneous } from './uniform-mixed.ts';
 
-export function assignUniform(spec: AssignmentSpec): Map<string, TopicPartitions> {
+export function assignUniform(spec: AssignmentSpec): Map<string, PartitionsByTopicId> {
   return spec.isHomogeneous ? assignHomogeneous(spec) : assignUniformHeterogeneous(spec);
 }
 
-function assignHomogeneous({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
+function assignHomogeneous({ members, partitionCount }: AssignmentSpec): Map<string, PartitionsByTopicId> {
   const topicIds = members[0]?.subscribedTopicIds ?? new Set<string>();
   const counts = new Map([...topicIds].map((topicId) => [topicId, partitionCount(topicId)]));
   let total = 0;

@@ -5,7 +5,7 @@ import type {
   ShareGroupCurrentMemberAssignmentValue,
   ShareGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/share-group-records.ts';
-import { areNamesEqual, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
+import { areNamesEqual, sortedUniqueNames, type PartitionsByTopicId } from '../consumer-group-member.ts';
 
 export type ShareGroupMember = {
   readonly memberId: string;
@@ -16,10 +16,10 @@ export type ShareGroupMember = {
   readonly subscribedTopicNames: readonly string[];
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
-  readonly assigned: TopicPartitions;
+  readonly assigned: PartitionsByTopicId;
 };
 
-export const noPartitions: TopicPartitions = new Map();
+export const noPartitions: PartitionsByTopicId = new Map();
 const releasedEpoch = -1;
 const memberIdLengthMax = 36;
 
@@ -59,7 +59,7 @@ export function applyShareMemberMetadataRecord(
   value: ShareGroupMemberMetadataValue,
 ): ShareGroupMember {
   const { rackId, clientId, clientHost, subscribedTopicNames } = value;
-  return { ...member, rackId, clientId, clientHost, subscribedTopicNames: sortedNames(subscribedTopicNames) };
+  return { ...member, rackId, clientId, clientHost, subscribedTopicNames: sortedUniqueNames(subscribedTopicNames) };
 }
 
 export function applyShareAssignmentRecord(

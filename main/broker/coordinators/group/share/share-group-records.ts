@@ -1,7 +1,7 @@
 // The records of share groups (KIP-932), at the versions that Apache Kafka 4.3.1 writes.
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
-import type { TopicPartitions } from '../consumer-group-member.ts';
+import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import type { ShareGroupMember } from './share-group-member.ts';
 
 const valueVersion = 0;
@@ -26,7 +26,7 @@ export function shareGroupEpochRecord(groupId: string, epoch: number, metadataHa
 export function shareTargetAssignmentRecord(
   groupId: string,
   memberId: string,
-  target: TopicPartitions,
+  target: PartitionsByTopicId,
 ): GroupCoordinatorRecord {
   return {
     name: 'ShareGroupTargetAssignmentMember',
@@ -59,7 +59,7 @@ export function shareAssignmentRecord(groupId: string, member: ShareGroupMember)
   };
 }
 
-export function toStoredPartitions(target: TopicPartitions): { topicId: string; partitions: number[] }[] {
+export function toStoredPartitions(target: PartitionsByTopicId): { topicId: string; partitions: number[] }[] {
   return [...target].map(([topicId, partitions]) => ({ topicId, partitions: [...partitions].sort((a, b) => a - b) }));
 }
 

@@ -6,7 +6,7 @@ import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { emptyTargetAssignment, type TopicPartitions } from '../consumer-group-member.ts';
+import { emptyTargetAssignment, type PartitionsByTopicId } from '../consumer-group-member.ts';
 import type { ReplayUndoCallback } from '../consumer-group.ts';
 import {
   newShareGroupMember,
@@ -15,7 +15,11 @@ import {
   applyShareMemberMetadataRecord,
 } from './share-group-member.ts';
 import { shareGroupTombstones } from './share-group-records.ts';
-import { noShareTopics, type ShareStatePartitionMetadata, shareTopicsFromRecord } from './share-topics.ts';
+import {
+  emptyShareStateMetadata,
+  type ShareStatePartitionMetadata,
+  shareStateMetadataFromRecord,
+} from './share-topics.ts';
 
 export type ShareGroupState = 'Empty' | 'Stable';
 
@@ -33,13 +37,13 @@ export class ShareGroup {
   /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
-  topics: ShareStatePartitionMetadata = noShareTopics;
+  topics: ShareStatePartitionMetadata = emptyShareStateMetadata;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
   /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
-  readonly #targets = new Map<string, TopicPartitions>();
+  readonly #targets = new Map<string, PartitionsByTopicId>();
 
   constructor(groupId: string) {
     this.groupId = groupId;
@@ -51,7 +55,7 @@ export class ShareGroup {
     return this.#members;
   }
 
-  get targets(): ReadonlyMap<string, TopicPartitions> {
+  get targets(): ReadonlyMap<string, PartitionsByTopicId> {
     return this.#targets;
   }
 
@@ -73,7 +77,7 @@ export class ShareGroup {
     );
   }
 
-  targetOf(memberId: string): TopicPartitions {
+  targetOf(memberId: string): PartitionsByTopicId {
     return this.#targets.get(memberId) ?? emptyTargetAssignment;
   }
 
@@ -131,7 +135,7 @@ export class ShareGroup {
       }
       case 'ShareGroupStatePartitionMetadata':
         return this.#assign({
-          topics: record.value === null ? noShareTopics : shareTopicsFromRecord(record.value, nowMs),
+          topics: record.value === null ? emptyShareStateMetadata : shareStateMetadataFromRecord(record.value, nowMs),
         });
     }
   }
@@ -159,7 +163,7 @@ export class ShareGroup {
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: TopicPartitions | null): ReplayUndoCallback {
+  #setTarget(memberId: string, target: PartitionsByTopicId | null): ReplayUndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

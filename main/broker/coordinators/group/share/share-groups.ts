@@ -108,10 +108,10 @@ export class ShareGroups {
       partitions: [...indexes].map((partition) => ({ partition, stateEpoch, startOffset: -1 })),
     }));
     const { results } = await this.#options.state.initialize({ groupId, topics });
-    await this.#noteInitialized(groupId, results);
+    await this.#recordInitializationResults(groupId, results);
   }
 
-  async #noteInitialized(groupId: string, results: PartitionResults): Promise<void> {
+  async #recordInitializationResults(groupId: string, results: PartitionResults): Promise<void> {
     const { done, failed } = splitByOutcome(results);
     if (done.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.initialized(groupId, done));
     if (failed.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.notInitialized(groupId, failed));
@@ -214,7 +214,7 @@ export class ShareGroups {
     });
     // Mark the partitions as initialized only if every one succeeded. After a partial failure, a retry initializes all
     // of them again.
-    if (splitByOutcome(results).failed.size === 0) await this.#noteInitialized(groupId, results);
+    if (splitByOutcome(results).failed.size === 0) await this.#recordInitializationResults(groupId, results);
     const { byName } = this.#options.image().topics;
     return {
       responses: topics.map(({ topicName, partitions }) => {

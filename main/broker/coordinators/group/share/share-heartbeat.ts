@@ -14,7 +14,12 @@ import type {
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { runSimpleShareAssignor } from '../assignors/simple.ts';
-import { areNamesEqual, isSameTargetAssignment, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
+import {
+  areNamesEqual,
+  isSameTargetAssignment,
+  sortedUniqueNames,
+  type PartitionsByTopicId,
+} from '../consumer-group-member.ts';
 import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
@@ -44,7 +49,7 @@ import { ShareGroup } from './share-group.ts';
 import type { ShareMembership } from './share-membership.ts';
 import {
   type PartitionIndexesByTopic,
-  shareTopicsRecord,
+  shareStateMetadataRecord,
   toPartitionIndexesByTopic,
   findUninitializedPartitions,
   markPartitionsInitializing,
@@ -63,7 +68,7 @@ export type ShareHeartbeatOutcome = {
 const metadataRefreshIntervalMs = 2_147_483_647;
 const leaveEpoch = -1;
 
-type Target = { readonly epoch: number; readonly partitions: TopicPartitions };
+type Target = { readonly epoch: number; readonly partitions: PartitionsByTopicId };
 
 type MemberUpdate = {
   readonly group: ShareGroup;
@@ -117,7 +122,7 @@ export class ShareHeartbeatHandler {
     memberId,
     memberEpoch,
   }: ShareGroupHeartbeatRequest): GroupCoordinatorResult<ShareHeartbeatOutcome> {
-    const group = this.#existing(groupId, 'Group');
+    const group = this.#requireGroup(groupId, 'Group');
     const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch }, initialize: null } };
   }
@@ -126,17 +131,17 @@ export class ShareHeartbeatHandler {
    * Returns the share group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
    * Kafka words differently for a leaving member.
    */
-  #existing(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
+  #requireGroup(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
     const why = group === null ? `${what} ${groupId} not found.` : `Group ${groupId} is not a share group.`;
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
   }
 
-  #forJoining(groupId: string, records: GroupCoordinatorRecord[]): ShareGroup {
+  #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): ShareGroup {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new ShareGroup(groupId);
-    if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#existing(groupId);
+    if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#requireGroup(groupId);
     // An empty classic group is replaced by the new share group.
     records.push(groupTombstone(groupId));
     return new ShareGroup(groupId);
@@ -150,7 +155,7 @@ export class ShareHeartbeatHandler {
     const { config } = this.#context;
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
-    const group = isNew ? this.#forJoining(groupId, records) : this.#existing(groupId);
+    const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
     this.#membership.refuseIfFull(group, memberId);
     const before = isNew ? (group.members.get(memberId) ?? newShareGroupMember(memberId)) : group.member(memberId);
     refuseWrongEpoch(before, memberEpoch);
@@ -269,7 +274,7 @@ export class ShareHeartbeatHandler {
     const retryOptions = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
     const added = findUninitializedPartitions(group.topics, topicNames, image(), retryOptions);
     if (added.size === 0) return null;
-    records.push(shareTopicsRecord(group.groupId, markPartitionsInitializing(group.topics, added), image()));
+    records.push(shareStateMetadataRecord(group.groupId, markPartitionsInitializing(group.topics, added), image()));
     return { stateEpoch, partitions: toPartitionIndexesByTopic(added) };
   }
 }
@@ -301,7 +306,7 @@ function updated(
   return {
     ...member,
     rackId: rackId ?? member.rackId,
-    subscribedTopicNames: names === null ? member.subscribedTopicNames : sortedNames(names),
+    subscribedTopicNames: names === null ? member.subscribedTopicNames : sortedUniqueNames(names),
     clientId,
     clientHost,
   };
@@ -319,7 +324,7 @@ function computeTargets(
   members: readonly ShareGroupMember[],
   isHomogeneous: boolean,
   image: MetadataImage,
-): Map<string, TopicPartitions> {
+): Map<string, PartitionsByTopicId> {
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   const sharing = sorted.map(({ memberId, subscribedTopicNames }) => ({
     memberId,

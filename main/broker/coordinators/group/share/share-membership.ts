@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createConsumerMemberTimers } from '../consumer-timers.ts';
+import { createMemberTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { type TopicMetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
@@ -52,7 +52,7 @@ export class ShareMembership {
   // ── timers ──
 
   get #timers() {
-    return createConsumerMemberTimers(this.#context.timers);
+    return createMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */

@@ -15,7 +15,7 @@ import {
   type PartitionIndexesByTopic,
   type ShareTopicPartitions,
   type ShareStatePartitionMetadata,
-  shareTopicsRecord,
+  shareStateMetadataRecord,
   markPartitionsInitialized,
   markPartitionsInitializing,
   dropFailedInitializations,
@@ -44,7 +44,7 @@ export type UnknownTopic = { readonly topicName: string; readonly errorMessage: 
 export const unknownTopicMessage = 'This server does not host this topic-partition.';
 const nonEmptyMessage = 'The group is not empty.';
 
-export class ShareOffsets {
+export class ShareStateOperations {
   readonly #context: GroupContext;
 
   constructor(context: GroupContext) {
@@ -70,7 +70,7 @@ export class ShareOffsets {
   ): GroupCoordinatorResult<PendingOffsetAlteration> {
     const known = this.#context.groups.get(groupId);
     const group = known === null ? new ShareGroup(groupId) : this.#share(groupId);
-    refuseMembers(group);
+    requireEmptyGroup(group);
     const nowMs = this.#context.clock.monotonicMs();
     const initializing = new Map<string, ShareTopicPartitions>();
     const offsets = new Map<string, ReadonlyMap<number, number>>();
@@ -90,7 +90,7 @@ export class ShareOffsets {
 
   beginDeletion(groupId: string, topicNames: readonly string[]): GroupCoordinatorResult<PendingStateDeletion> {
     const group = this.#share(groupId);
-    refuseMembers(group);
+    requireEmptyGroup(group);
     const { topics } = group;
     const partitions = new Map<string, ReadonlySet<number>>();
     const unknownTopics: UnknownTopic[] = [];
@@ -123,7 +123,7 @@ export class ShareOffsets {
   beginGroupDeletion(groupId: string): GroupCoordinatorResult<PartitionIndexesByTopic | null> {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
-    refuseMembers(group);
+    requireEmptyGroup(group);
     const { topics, partitions } = markAllTopicsDeleting(group.topics, this.#image);
     if (partitions.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, topics)], response: partitions };
@@ -144,7 +144,7 @@ export class ShareOffsets {
   }
 
   #record(groupId: string, topics: ShareStatePartitionMetadata): GroupCoordinatorRecord {
-    return shareTopicsRecord(groupId, topics, this.#image);
+    return shareStateMetadataRecord(groupId, topics, this.#image);
   }
 
   #find(groupId: string): ShareGroup | null {
@@ -160,6 +160,6 @@ export class ShareOffsets {
   }
 }
 
-function refuseMembers(group: ShareGroup): void {
+function requireEmptyGroup(group: ShareGroup): void {
   if (!group.isEmpty) throw new CoordinatorError(ErrorCode.NON_EMPTY_GROUP, nonEmptyMessage);
 }

@@ -22,14 +22,14 @@ export type ShareStatePartitionMetadata = {
 /** Partition indexes keyed by topic id. */
 export type PartitionIndexesByTopic = ReadonlyMap<string, ReadonlySet<number>>;
 
-export const noShareTopics: ShareStatePartitionMetadata = {
+export const emptyShareStateMetadata: ShareStatePartitionMetadata = {
   initializing: new Map(),
   initialized: new Map(),
   deleting: new Set(),
 };
 const unknownTopic = '<UNKNOWN>';
 
-export function shareTopicsFromRecord(
+export function shareStateMetadataFromRecord(
   value: ShareGroupStatePartitionMetadataValue,
   nowMs: number,
 ): ShareStatePartitionMetadata {
@@ -49,7 +49,7 @@ export function shareTopicsFromRecord(
   };
 }
 
-export function shareTopicsRecord(
+export function shareStateMetadataRecord(
   groupId: string,
   topics: ShareStatePartitionMetadata,
   image: MetadataImage,
@@ -105,7 +105,7 @@ export function markPartitionsInitializing(
   topics: ShareStatePartitionMetadata,
   added: ReadonlyMap<string, ShareTopicPartitions>,
 ): ShareStatePartitionMetadata {
-  const initializing = united(topics.initializing, added);
+  const initializing = mergeTopicPartitions(topics.initializing, added);
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
 }
 
@@ -124,8 +124,8 @@ export function markPartitionsInitialized(
   );
   return {
     ...topics,
-    initializing: lessPartitions(topics.initializing, done),
-    initialized: united(topics.initialized, added),
+    initializing: subtractPartitions(topics.initializing, done),
+    initialized: mergeTopicPartitions(topics.initialized, added),
   };
 }
 
@@ -134,7 +134,7 @@ export function dropFailedInitializations(
   topics: ShareStatePartitionMetadata,
   failed: PartitionIndexesByTopic,
 ): ShareStatePartitionMetadata {
-  return { ...topics, initializing: lessPartitions(topics.initializing, failed) };
+  return { ...topics, initializing: subtractPartitions(topics.initializing, failed) };
 }
 
 export function removeShareTopics(
@@ -167,21 +167,21 @@ export function markAllTopicsDeleting(
   image: MetadataImage,
 ): { readonly topics: ShareStatePartitionMetadata; readonly partitions: PartitionIndexesByTopic } {
   const partitions = new Map<string, ReadonlySet<number>>();
-  for (const [topicId, topic] of united(topics.initialized, topics.initializing)) {
+  for (const [topicId, topic] of mergeTopicPartitions(topics.initialized, topics.initializing)) {
     partitions.set(topicId, topic.partitions);
   }
   for (const topicId of topics.deleting) {
     const topic = image.topics.byId.get(topicId);
     if (topic !== undefined) partitions.set(topicId, new Set(topic.partitions.keys()));
   }
-  return { topics: { ...noShareTopics, deleting: new Set(partitions.keys()) }, partitions };
+  return { topics: { ...emptyShareStateMetadata, deleting: new Set(partitions.keys()) }, partitions };
 }
 
 export function toPartitionIndexesByTopic(topics: ReadonlyMap<string, ShareTopicPartitions>): PartitionIndexesByTopic {
   return new Map([...topics].map(([topicId, { partitions }]) => [topicId, partitions]));
 }
 
-function united(
+function mergeTopicPartitions(
   a: ReadonlyMap<string, ShareTopicPartitions>,
   b: ReadonlyMap<string, ShareTopicPartitions>,
 ): ReadonlyMap<string, ShareTopicPartitions> {
@@ -193,7 +193,7 @@ function united(
   return result;
 }
 
-function lessPartitions(
+function subtractPartitions(
   topics: ReadonlyMap<string, ShareTopicPartitions>,
   gone: PartitionIndexesByTopic,
 ): ReadonlyMap<string, ShareTopicPartitions> {

@@ -14,13 +14,13 @@ export type StreamsAssignorMember = {
 export type SubtopologyTasks = { readonly taskCount: number; readonly isStateful: boolean };
 
 type Task = { readonly subtopologyId: string; readonly partition: number };
-type Share = {
+type MemberAllocation = {
   readonly memberId: string;
   readonly process: Process;
   readonly active: Task[];
   readonly standby: Task[];
 };
-type Process = { readonly shares: Share[]; readonly tasks: Set<string> };
+type Process = { readonly shares: MemberAllocation[]; readonly tasks: Set<string> };
 
 /** Returns the new target assignment of each member, keyed by member id. */
 export function assignSticky(
@@ -43,16 +43,16 @@ export function assignSticky(
 }
 
 type Previous = {
-  readonly active: ReadonlyMap<string, Share>;
-  readonly standby: ReadonlyMap<string, readonly Share[]>;
+  readonly active: ReadonlyMap<string, MemberAllocation>;
+  readonly standby: ReadonlyMap<string, readonly MemberAllocation[]>;
 };
 
-function sharesOf(members: readonly StreamsAssignorMember[]): Share[] {
+function sharesOf(members: readonly StreamsAssignorMember[]): MemberAllocation[] {
   const processes = new Map<string, Process>();
   return members.map(({ memberId, processId }) => {
     let process = processes.get(processId);
     if (process === undefined) processes.set(processId, (process = { shares: [], tasks: new Set() }));
-    const share: Share = { memberId, process, active: [], standby: [] };
+    const share: MemberAllocation = { memberId, process, active: [], standby: [] };
     process.shares.push(share);
     return share;
   });
@@ -85,9 +85,9 @@ const byPartition = (a: Task, b: Task): number => a.partition - b.partition || c
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 
-function previousHolders(members: readonly StreamsAssignorMember[], shares: readonly Share[]): Previous {
-  const active = new Map<string, Share>();
-  const standby = new Map<string, Share[]>();
+function previousHolders(members: readonly StreamsAssignorMember[], shares: readonly MemberAllocation[]): Previous {
+  const active = new Map<string, MemberAllocation>();
+  const standby = new Map<string, MemberAllocation[]>();
   for (const [index, { target }] of members.entries()) {
     const share = shares[index];
     if (share === undefined) continue;
@@ -137,9 +137,9 @@ class Quota {
   }
 }
 
-function assignActive(tasks: readonly Task[], shares: readonly Share[], before: Previous): void {
+function assignActive(tasks: readonly Task[], shares: readonly MemberAllocation[], before: Previous): void {
   const quota = new Quota(tasks.length, shares.length);
-  const give = (share: Share, task: Task): void => {
+  const give = (share: MemberAllocation, task: Task): void => {
     share.active.push(task);
     share.process.tasks.add(keyOf(task));
     quota.taken(share.active.length);
@@ -148,7 +148,7 @@ function assignActive(tasks: readonly Task[], shares: readonly Share[], before: 
    * Assigns each task to the member that `holderOf` returns, if that member is below its quota. Returns the tasks that
    * remain unassigned.
    */
-  const keep = (open: readonly Task[], holderOf: (key: string) => Share | undefined): readonly Task[] =>
+  const keep = (open: readonly Task[], holderOf: (key: string) => MemberAllocation | undefined): readonly Task[] =>
     open.filter((task) => {
       const holder = holderOf(keyOf(task));
       if (holder === undefined || !quota.hasRoom(holder.active.length)) return true;
@@ -169,12 +169,12 @@ function assignStandbys(
   tasks: readonly Task[],
   replicas: number,
   activeCount: number,
-  shares: readonly Share[],
+  shares: readonly MemberAllocation[],
   before: Previous,
 ): void {
   const quota = new Quota(activeCount + tasks.length * replicas, shares.length);
   for (const share of shares) quota.taken(share.active.length);
-  const give = (share: Share, task: Task): void => {
+  const give = (share: MemberAllocation, task: Task): void => {
     share.standby.push(task);
     share.process.tasks.add(keyOf(task));
     quota.taken(countOf(share));
@@ -183,7 +183,7 @@ function assignStandbys(
   for (const task of [...tasks].reverse()) {
     const key = keyOf(task);
     let open = replicas;
-    const isFree = (share: Share): boolean => !share.process.tasks.has(key) && quota.hasRoom(countOf(share));
+    const isFree = (share: MemberAllocation): boolean => !share.process.tasks.has(key) && quota.hasRoom(countOf(share));
     while (open > 0) {
       const previous = before.active.get(key);
       const isKept = previous !== undefined && isFree(previous);
@@ -205,13 +205,13 @@ function assignStandbys(
 }
 
 /** Returns the least loaded member of the process with the lowest average load per member. */
-function leastLoaded(shares: readonly Share[]): Share | undefined {
-  let best: Share | undefined;
+function leastLoaded(shares: readonly MemberAllocation[]): MemberAllocation | undefined {
+  let best: MemberAllocation | undefined;
   for (const share of shares) if (best === undefined || compareLoad(share, best) < 0) best = share;
   return best;
 }
 
-function compareLoad(a: Share, b: Share): number {
+function compareLoad(a: MemberAllocation, b: MemberAllocation): number {
   return loadOf(a.process) - loadOf(b.process) || countOf(a) - countOf(b);
 }
 
@@ -219,7 +219,7 @@ function loadOf({ shares }: Process): number {
   return shares.reduce((sum, share) => sum + countOf(share), 0) / shares.length;
 }
 
-function countOf({ active, standby }: Share): number {
+function countOf({ active, standby }: MemberAllocation): number {
   return active.length + standby.length;
 }
 

@@ -218,7 +218,8 @@ export class StreamsGroup {
   apply(record: StreamsRecord): ReplayUndoCallback {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
-        const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } = record.value ?? nothing;
+        const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } =
+          record.value ?? emptyGroupMetadata;
         const assignmentConfigs = new Map((lastAssignmentConfigs ?? []).map(({ key, value }) => [key, value]));
         return this.#assign({ epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs });
       }
@@ -259,7 +260,7 @@ export class StreamsGroup {
     return this.#members.get(memberId) ?? newStreamsGroupMember(memberId);
   }
 
-  #assign(values: Partial<Recorded>): ReplayUndoCallback {
+  #assign(values: Partial<PersistedFields>): ReplayUndoCallback {
     const { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs, topology } = this;
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
@@ -291,7 +292,7 @@ export class StreamsGroup {
   }
 }
 
-type Recorded = Pick<
+type PersistedFields = Pick<
   StreamsGroup,
   | 'epoch'
   | 'metadataHash'
@@ -302,7 +303,12 @@ type Recorded = Pick<
   | 'topology'
 >;
 
-const nothing = { epoch: firstEpoch, metadataHash: 0n, validatedTopologyEpoch: -1, lastAssignmentConfigs: [] } as const;
+const emptyGroupMetadata = {
+  epoch: firstEpoch,
+  metadataHash: 0n,
+  validatedTopologyEpoch: -1,
+  lastAssignmentConfigs: [],
+} as const;
 
 function stale(): CoordinatorError {
   return new CoordinatorError(ErrorCode.STALE_MEMBER_EPOCH);

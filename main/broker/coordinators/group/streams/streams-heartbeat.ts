@@ -93,23 +93,23 @@ export class StreamsHeartbeatHandler {
     memberEpoch,
     shutdownApplication,
   }: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
-    const group = this.#existing(groupId);
+    const group = this.#requireGroup(groupId);
     if (shutdownApplication) group.shutdownRequestedBy = memberId;
     const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch, status: [] }, missingTopics: [] } };
   }
 
-  #existing(groupId: string): StreamsGroup {
+  #requireGroup(groupId: string): StreamsGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof StreamsGroup) return group;
     const why = group === null ? `Streams group ${groupId} not found.` : `Group ${groupId} is not a streams group.`;
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
   }
 
-  #forJoining(groupId: string, records: GroupCoordinatorRecord[]): StreamsGroup {
+  #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): StreamsGroup {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new StreamsGroup(groupId);
-    if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#existing(groupId);
+    if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#requireGroup(groupId);
     // An empty classic group is replaced by the new streams group.
     records.push(groupTombstone(groupId));
     return new StreamsGroup(groupId);
@@ -119,7 +119,7 @@ export class StreamsHeartbeatHandler {
     const { groupId, memberId, memberEpoch } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isJoining = memberEpoch === 0;
-    const group = isJoining ? this.#forJoining(groupId, records) : this.#existing(groupId);
+    const group = isJoining ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
     if (isJoining) this.#membership.refuseIfFull(group);
     const before = isJoining
       ? (group.members.get(memberId) ?? newStreamsGroupMember(memberId))

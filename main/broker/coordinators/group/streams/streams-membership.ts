@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createConsumerMemberTimers } from '../consumer-timers.ts';
+import { createMemberTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { resolveStreamsGroupSettings } from './streams-group-config.ts';
@@ -55,7 +55,7 @@ export class StreamsMembership {
   // ── timers ──
 
   get #timers() {
-    return createConsumerMemberTimers(this.#context.timers);
+    return createMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */

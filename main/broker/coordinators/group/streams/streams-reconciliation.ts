@@ -97,8 +97,8 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
     previousMemberEpoch,
     assigned: {
       active: withAdded(kept.active, active.added, targetEpoch),
-      standby: united(kept.standby, standby.added),
-      warmup: united(kept.warmup, warmup.added),
+      standby: unionTasks(kept.standby, standby.added),
+      warmup: unionTasks(kept.warmup, warmup.added),
     },
     pendingRevocation: noTasksWithEpochs,
   } as const;
@@ -144,7 +144,7 @@ function put(tasks: Map<string, Set<number>>, id: string, partition: number): vo
   tasks.set(id, (tasks.get(id) ?? new Set()).add(partition));
 }
 
-function united(a: TaskSet, b: TaskSet): TaskSet {
+function unionTasks(a: TaskSet, b: TaskSet): TaskSet {
   const result = new Map(a);
   for (const [id, partitions] of b) result.set(id, new Set([...(a.get(id) ?? []), ...partitions]));
   return result;

@@ -18,7 +18,7 @@ export type StreamsTargetAssignment = { readonly epoch: number; readonly tasks: 
 
 const standbyConfig = 'num.standby.replicas';
 
-const isStarting: StreamsHeartbeatStatus = {
+const initialDelayStatus: StreamsHeartbeatStatus = {
   statusCode: StreamsStatusCode.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured initial rebalance delay.',
 };
@@ -74,7 +74,7 @@ export class StreamsTargetAssignments {
   ): StreamsTargetAssignment {
     const { groupId, assignmentEpoch } = group;
     if (this.#context.timers.has(delayKey(groupId))) {
-      status.push(isStarting);
+      status.push(initialDelayStatus);
       return { epoch: assignmentEpoch, tasks: noTasks };
     }
     const last = { epoch: assignmentEpoch, tasks: group.targetOf(after.memberId) };
