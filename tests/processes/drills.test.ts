@@ -414,7 +414,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   expect(await fetchProducerQuota(client, 'shop')).toBe(900_000);
 });
 
-test('after the app is killed during a drill, the next start restores the drill’s quota changes and keeps the user’s', async () => {
+test('if the app is killed during a drill, the next start reverts the drill’s quota changes but not the user’s', async () => {
   const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
   const started = async () => {
     const cluster = await TestCluster.up(...args);

@@ -25,7 +25,10 @@ const variants = [
   { width: 1440, height: 900, colorScheme: 'dark' },
 ] as const;
 const screensPerSheet = 4;
-/** Resolves once no element has been added for 20 frames. Live screens never settle, so it gives up after 60. */
+/**
+ * A page script that waits until the number of elements has not grown for 20 frames. It waits for at most 60 frames,
+ * because screens with live data keep growing.
+ */
 const untilSettled = `(async () => {
   for (let frame = 0, quiet = 0, most = 0; frame < 60 && quiet < 20; frame++) {
     await new Promise(requestAnimationFrame);
@@ -132,7 +135,7 @@ async function inspect(page: Page, { name, address, act }: Screen): Promise<stri
     const path = join(values.to, `${name.replaceAll(/\W+/g, '-')}-${width}-${colorScheme}.png`);
     const image = await page.screenshot({ path, animations: 'disabled' });
     images.push(`<img width="560" src="data:image/png;base64,${image.toString('base64')}">`);
-    // The layout is the same in both themes.
+    // Search for clipped text only in the light theme, because both themes have the same layout.
     if (colorScheme === 'dark') continue;
     for (const finding of await page.evaluate<string[]>(findClippedText)) console.log(`  ${width}: ${finding}`);
   }

@@ -6,13 +6,13 @@ import { navigateToHash } from '../support/go-in-page.ts';
 export type ScreenshotTarget = {
   readonly name: string;
   show(page: Page): Promise<void>;
-  /** Runs after the screenshot to undo the changes made by `show`. */
+  /** Runs after the screenshot, to prepare the cluster and the page for the next one. */
   readonly after?: (page: Page) => Promise<void>;
   /** Set if the screen needs a cluster with SASL and ACLs. */
   readonly isSecured?: true;
 };
 
-/** Describes a screen that only needs its URL hash opened. `ready` waits for its content. */
+/** Creates a target for a screen that opens with a URL hash alone. `ready` waits for the screen's content. */
 function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): ScreenshotTarget {
   return {
     name,
@@ -114,8 +114,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'requests',
     show: async (page) => {
       await navigateToHash(page, '#/requests');
-      // Hover over the request list, which keeps scrolling unless the pointer is over it. Move the mouse directly,
-      // because Playwright's hover and click would first wait for the row to stop moving.
+      // Pause the request list, which scrolls until the pointer is over it. Use `mouse.move`, because Playwright's
+      // `hover` and `click` would first wait for the row to stop moving.
       const list = await page.getByRole('grid', { name: 'Requests, newest first' }).boundingBox();
       await page.mouse.move((list?.x ?? 0) + 200, (list?.y ?? 0) + 200);
       await page
@@ -171,7 +171,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     show: async (page) => {
       await navigateToHash(page, '#/drills/on-call');
       await page.getByRole('button', { name: 'Easy' }).click();
-      // This seed selects a hung consumer, whose only symptom is growing lag.
+      // Seed 5 selects the incident in which a consumer hangs. Its only symptom is growing lag.
       await page.getByLabel('Seed').fill('5');
       await page.getByRole('button', { name: 'Go on call' }).click();
       const clients = page.getByRole('region', { name: 'The clients' });

@@ -1,5 +1,6 @@
-// `npm run screenshots` captures every screen of the app on a real cluster, in the dark and light themes, and updates
-// the images that the docs use in docs/images. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
+// `npm run screenshots` captures the screens listed in places.ts on a real cluster, in the dark and light themes. It
+// also updates the images that already exist in docs/images. Requires `npm run build` and Chromium (see
+// tests/support/chromium.ts).
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/screenshots)
@@ -62,7 +63,10 @@ try {
   await browser.close();
 }
 
-/** Captures the screens in both themes on a fresh cluster. `fill` returns a function that disconnects its clients. */
+/**
+ * Starts a fresh cluster and captures the given screens in each selected theme. `fill` adds the cluster's content, and
+ * returns a function that disconnects the clients it used.
+ */
 async function takeAll(
   some: readonly ScreenshotTarget[],
   options: readonly string[],

@@ -49,11 +49,11 @@ export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
   for (const [index, image] of images.entries()) {
     const lines = indexed(image, palette.nearest);
     const before = previous;
-    // The first byte of each line is its filter type, not a pixel.
+    // Make unchanged pixels transparent. Skip the first byte of each line, which is the line's filter type.
     const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
     const data = deflateSync(changed, { level: 9, memLevel: 9 });
-    // The fcTL timing fields are the delay as a fraction of a second (numerator and denominator), followed by two bytes
-    // that make the viewer keep the previous frame and draw over it.
+    // The last six bytes of an APNG fcTL chunk: the delay's numerator and denominator (two bytes each, in seconds),
+    // dispose_op 0 (keep this frame) and blend_op 1 (draw over the previous frame).
     const timing = Buffer.from([0, 0, 0, 0, 0, 1]);
     timing.writeUInt16BE(frames[index]?.delayMs ?? 0, 0);
     timing.writeUInt16BE(1000, 2);
@@ -149,7 +149,7 @@ function choosePalette(rgb: Uint8Array, entriesMax = coloursMax): { colours: Col
   for (const key of byUse) {
     const colour: Colour = [key >> 16, (key >> 8) & 255, key & 255];
     const [index, distance] = closest(colours, colour);
-    // Indistinguishable shades share one entry, which leaves room for rare colors.
+    // Add a color only if it differs visibly from every palette entry. This leaves room for rare colors.
     if (colours.length < entriesMax && distance > 40) nearest.set(key, colours.push(colour) - 1);
     else nearest.set(key, index);
   }

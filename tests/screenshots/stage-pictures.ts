@@ -1,11 +1,11 @@
-// `npm run stage-pictures` runs drills and takes screenshots of their replays in the HTML report. By default it writes
-// the README's animation, docs/images/stage.png. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
+// `npm run stage-pictures` runs drills and takes screenshots of the cluster diagram in their HTML reports. By default
+// it writes the README's animation, docs/images/stage.png. Requires `npm run build` and Chromium (see
+// tests/support/chromium.ts).
 //
 // Options:
-// - `--sequences DIR`: instead, write up to eight screenshots of each failover drill to DIR/A, DIR/B and so on. They do
-//   not show the drill's name, so a reader can check whether the diagram is understandable without it.
-// - `--runs DIR`: where the runs are kept (default test-results/stage-runs). A drill that has a run there is not
-//   repeated.
+// - `--sequences DIR`: write up to eight screenshots per failover drill to DIR/A, DIR/B and so on, instead of the
+//   animation. The drills are unnamed, so that a reader can judge whether the diagram explains itself.
+// - `--runs DIR`: where drill runs are cached (default test-results/stage-runs)
 // - `--theme dark|light` (default dark)
 
 import { execFileSync } from 'node:child_process';
@@ -28,8 +28,7 @@ const stillsMax = 8;
 const animationPath = 'docs/images/stage.png';
 const animationBytesMax = 3_000_000;
 /**
- * The drill time that one animation frame covers. Each frame is shown for `frameMs`, so the animation plays at half
- * speed.
+ * The animation takes one frame per 50 ms of the drill run. Each frame is shown for 100 ms, so it plays at half speed.
  */
 const runMsPerFrame = 50;
 const frameMs = 100;
@@ -65,7 +64,8 @@ function record(drill: string): DrillRunRecord {
   mkdirSync(values.runs, { recursive: true });
   const path = join(values.runs, `${drill}.jsonl`);
   if (!existsSync(path)) {
-    // Make the drill write more records at its start, so that all clients are in a steady state before the fault.
+    // Run a copy of the drill that writes more records before its first fault, so that the clients reach a steady
+    // state.
     const file = join(values.runs, `${drill}.yaml`);
     writeFileSync(file, readFileSync(`dist/drills/${drill}.yaml`, 'utf8').replace(/more: \d+/, 'more: 1800'));
     execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', file, '--journal', path]);
@@ -74,7 +74,8 @@ function record(drill: string): DrillRunRecord {
 }
 
 async function openReport(run: DrillRunRecord): Promise<Page> {
-  // The report loads no fonts. Add the app's font, which its content security policy would block.
+  // The HTML report includes no fonts, so inject the app's font. This requires bypassing the report's content security
+  // policy.
   const font = readFileSync('node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2', 'base64');
   const colorScheme = values.theme === 'light' ? 'light' : 'dark';
   const page = await browser.newPage({ viewport: { width: 1100, height: 900 }, colorScheme, bypassCSP: true });
@@ -106,7 +107,7 @@ async function writeSequence(page: Page, run: DrillRunRecord, directory: string)
   const [firstFaultMs = 0, lastFaultMs = 0] = [faults[0], faults.at(-1)];
   const decisions = timesOf(run, 'quorum.leaderElected', 'broker.fenced').filter((atMs) => atMs > lastFaultMs);
   const afterFaultMs = stops.find((stop) => stop > lastFaultMs) ?? run.elapsedMs;
-  // The times at which to take a screenshot, most important first, because only the first `stillsMax` are used.
+  // Candidate times for screenshots, in order of importance. Only the first `stillsMax` are used.
   const wanted = [
     firstFaultMs - 30,
     run.elapsedMs,

@@ -1,6 +1,5 @@
-// The clients of a simulated run, chosen by its seed: idempotent and plain producers, tailing consumers at both
-// isolation levels, groups with changing members, admin clients, and a client that checks whether the cluster has
-// recovered.
+// Starts and coordinates the clients of a simulated run: producers, consumers, groups with changing members, and admin
+// clients. The run's seed decides which of them take part. One more client checks whether the cluster has recovered.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { describeLogDirsApi } from '../../main/wire/protocol/messages/describe-log-dirs.ts';
@@ -50,8 +49,8 @@ export type ClientFleetOptions = {
 };
 
 /**
- * Marks the workloads whose topics may have lost acknowledged records. The run does not wait for those workloads to
- * catch up.
+ * One flag per workload, set if a fault may have destroyed acknowledged records in its topics. The run does not wait
+ * for such a workload to catch up.
  */
 type LostWorkloads = {
   readonly isCopyingLost: boolean;
@@ -63,12 +62,12 @@ type Progress = {
   readonly eventCount: number;
   readonly trimCount: number;
   readonly voterChangeCount: number;
-  /** The highest high watermark seen so far in each partition of the copies topic. */
+  /** The highest high watermark that any consumer has seen in each partition of the topic `copies`. */
   readonly copiesEnds: ReadonlyMap<number, number>;
 };
 
 const topics = ['orders', 'events'] as const;
-/** The topic to which orders are copied in transactions. */
+/** The output topic of the transactional copier, which copies the topic `orders`. */
 const copiesTopic = 'copies';
 export const copiersGroupName = 'copiers';
 /** The topics that exactly-once copying depends on. */
@@ -203,8 +202,8 @@ export class ClientFleet {
     const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
-    // Usually upgrade kraft.version before the faults start. In the remaining runs the upgrade happens during the
-    // faults, which can delay it for a long time.
+    // Most runs upgrade kraft.version before the faults start. The others upgrade it during the faults, where the
+    // upgrade can take a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
     if (isFirst) await this.#voterAdmin.makeDynamic();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
@@ -282,7 +281,7 @@ export class ClientFleet {
       for (let count = 0; count < 3; count++) {
         await this.#watcher.sleep(1000 + random.below(4000));
         if (this.#isEnding) return;
-        // Never stop the first member, which must read to the end.
+        // Never stop the first member. It has to consume the rest of the topic at the end of the run.
         if (random.below(2) === 0) this.#modernClients.at(1 + random.below(this.#modernClients.length - 1))?.stop();
         start();
       }
@@ -361,8 +360,8 @@ export class ClientFleet {
   }
 
   /**
-   * Pass true to pause the client that moves replicas between log directories, so that the cluster can recover. Pass
-   * false to resume both that client and the client that changes quorum voters.
+   * Pauses (true) or resumes (false) the moves between log directories, so that the cluster can recover. Resuming also
+   * restarts voter changes if they were paused.
    */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;
@@ -382,9 +381,11 @@ export class ClientFleet {
   }
 
   /**
-   * Whether the workloads have advanced since `before`. Each active producer must have a new acknowledgement, and a
-   * group must have committed. If the run deletes records or changes voters, one more such request must have succeeded.
-   * Unless `isCopyingLost` is set, every earlier transaction must have ended.
+   * Whether all workloads have made progress since the snapshot `before`:
+   * - Each active producer has a new acknowledgement.
+   * - A consumer group has committed an offset.
+   * - A DeleteRecords request and a voter change have succeeded, if the run has these clients.
+   * - The transactions that were open in the snapshot have ended. `isCopyingLost` skips this condition.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -411,7 +412,10 @@ export class ClientFleet {
     while (!condition()) await this.#watcher.sleep(pollIntervalMs);
   }
 
-  /** Waits until every broker reports all replicas in sync and all its log directories online. */
+  /**
+   * Waits until every broker reports all replicas in sync, all log directories online and no move between directories.
+   * If nodes join the quorum automatically, it also waits until all of them are voters.
+   */
   async waitUntilRecovered(): Promise<void> {
     for (const broker of this.#options.brokerIds) {
       const sides = this.#sideTopics.map(({ name }) => name);
@@ -428,7 +432,10 @@ export class ClientFleet {
     this.#voterAdmin?.resetExpectations();
   }
 
-  /** Whether every broker is a voter under the directory id of its current disk. */
+  /**
+   * Whether every broker is a quorum voter. Voters are matched by directory id, so a broker whose disk was replaced
+   * counts only after it has rejoined.
+   */
   async #areAllVoting(): Promise<boolean> {
     const { world, brokerIds } = this.#options;
     const voting = (await this.#voterAdmin?.voterDirectories()) ?? [];
@@ -436,9 +443,10 @@ export class ClientFleet {
   }
 
   /**
-   * Finds a partition that still depends on a replica in the failed log directory of `broker`: the replica is the
-   * leader, or it is in an ISR that has other members. In the result, `by` is the broker that was queried, and
-   * `dependent` is the partition, null if there is none, or undefined if the request failed.
+   * Asks one broker (`by` in the result) whether any partition still uses a replica in the failed log directory of
+   * `broker`. A replica is in use if it is the leader or one of several ISR members.
+   *
+   * `dependent` is the name of such a partition, null if there is none, or undefined if the request failed.
    */
   async findDependentPartition(
     broker: number,
@@ -448,7 +456,8 @@ export class ClientFleet {
     const by = this.#watcher.anyBroker();
     const response = await this.#watcher.request(by, metadataApi, { topics: null });
     for (const { name, partitions } of response?.topics ?? []) {
-      // Skip the recreated topic, because its files in the failed directory usually belong to an earlier incarnation.
+      // Skip the topic that is repeatedly deleted and recreated. Its files in the failed directory usually belong to a
+      // deleted topic of the same name.
       if (name === recreatedTopic) continue;
       const relied = partitions.find(
         ({ partitionIndex, leaderId, isrNodes }) =>
@@ -473,7 +482,7 @@ export class ClientFleet {
   async #isInSync(broker: number, topic: string): Promise<boolean> {
     const found = await this.#watcher.describe(broker, topic);
     if (found === null) return false;
-    // The copies topic and the internal topics are created on demand, so they may not exist.
+    // The topic `copies` and the internal topics may not exist, because not every run uses them.
     if (found.errorCode !== ErrorCode.NONE) return topic === copiesTopic || internalTopics.includes(topic);
     return found.partitions.every(
       (each) =>
@@ -539,8 +548,8 @@ export class ClientFleet {
   }
 
   /**
-   * Returns a message for each record that was delivered to the share group again after its acknowledgement was
-   * confirmed.
+   * Returns a message for each record that a current leader delivered to the share group again after the group's
+   * acknowledgement was confirmed.
    */
   shareRedeliveries(inSync: readonly IsrSnapshot[]): string[] {
     return this.#shareGroup?.ledger.redeliveries(jobsTopic, inSync) ?? [];
@@ -555,7 +564,7 @@ export class ClientFleet {
     return wrong;
   }
 
-  /** Reads every partition from its leader, from the start to the high watermark. */
+  /** Reads the final contents of the workload topics from the partition leaders, up to the high watermark. */
   async readBack(isCopyingLost: boolean): Promise<FinalLog[]> {
     const readAll = (topic: string, isolation: IsolationLevelName): Promise<FinalLog[]> => {
       this.waitingFor = `${topic} to be read back (${isolation})`;
@@ -568,8 +577,8 @@ export class ClientFleet {
       logs.push(...found.map((log) => ({ ...log, isCompacted })));
     }
     if (this.#copiers.length === 0) return logs;
-    // Use read_uncommitted if the transaction state may have been lost. A transaction could then stay open forever and
-    // block a read_committed consumer.
+    // If a fault may have destroyed transaction state, read only with read_uncommitted. A transaction could stay open
+    // forever, which would block a read_committed read.
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {

@@ -62,7 +62,7 @@ export class TopicAdmin {
         );
       }
       if (!exists) continue;
-      // Even if its creation was not confirmed, a topic that exists must have at least the requested partitions.
+      // Check the partition count even if the creation was not confirmed, because the topic exists.
       if (found.partitions.length < expected.partitionsMin) {
         wrong.push(`broker ${broker}: ${topic} has ${found.partitions.length} of ${expected.partitionsMin} partitions`);
       }

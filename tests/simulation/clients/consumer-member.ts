@@ -1,5 +1,5 @@
-// A member of a KIP-848 consumer group. It heartbeats and commits with its member epoch, owns the assigned partitions
-// once it has confirmed them, reads from the committed offsets, and rejoins when it is fenced.
+// A member of a KIP-848 consumer group. It sends heartbeats, reads its assigned partitions from the committed offsets,
+// and commits with its member epoch. It rejoins the group when it is fenced.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -38,7 +38,10 @@ export class ConsumerProtocolMember {
   #epoch = 0;
   #target: Assigned = [];
   #pollCount = 0;
-  /** If false, the next heartbeat resends the subscription and the rebalance timeout. */
+  /**
+   * Whether the coordinator is known to have this member's subscription and rebalance timeout. Until it is, every
+   * heartbeat includes them.
+   */
   #isIntroduced = false;
 
   constructor(client: SimulatedClient, options: ConsumerProtocolMemberOptions, history: HistoryRecorder) {
@@ -50,7 +53,7 @@ export class ConsumerProtocolMember {
     this.#fetcher = new TopicFetcher(client, reading, history);
   }
 
-  /** The partitions in which this member has committed up to the last known high watermark. */
+  /** The assigned partitions whose committed offset has reached the last known high watermark. */
   get caughtUp(): readonly number[] {
     const { positions, highWatermarks } = this.#fetcher;
     return [...positions.keys()].filter(
@@ -76,7 +79,7 @@ export class ConsumerProtocolMember {
     }
   }
 
-  /** Sends a heartbeat, and returns false if the member must not read yet. */
+  /** Sends a heartbeat and applies the assignment in the response. Returns false if either step failed. */
   async #heartbeat(): Promise<boolean> {
     const { group, topic } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();
@@ -113,8 +116,8 @@ export class ConsumerProtocolMember {
   }
 
   /**
-   * Commits the offsets of revoked partitions and releases them, and positions newly assigned partitions at the group's
-   * committed offsets.
+   * Applies the target assignment. It commits offsets before releasing revoked partitions, and starts new partitions at
+   * the group's committed offsets. Returns false if those offsets could not be fetched.
    */
   async #reconcile(): Promise<boolean> {
     const { positions } = this.#fetcher;
@@ -189,7 +192,7 @@ export class ConsumerProtocolMember {
   }
 
   #failed(errorCode: number | null): void {
-    // The last heartbeat may have been lost, so send all fields again.
+    // After any failure, the next heartbeat must include the subscription and the rebalance timeout again.
     this.#isIntroduced = false;
     if (
       errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||

@@ -1,6 +1,8 @@
-// A read-process-write client. It copies records from one topic to another in small transactions (version 1 or 2) that
-// include the consumed offsets, and restarts from the committed offsets after any fatal error. A second instance with
-// the same transactional id may start at any time. The first instance is then a zombie and must not be able to commit.
+// A read-process-write client. It copies records from one topic to another in small transactions that include the
+// consumed offsets. After a fatal error, it restarts from the committed offsets.
+//
+// A second instance with the same transactional id may start at any time. The first instance is then a zombie and must
+// not be able to commit.
 
 import {
   produceErrorCode,
@@ -28,8 +30,8 @@ export type TransactionalCopierOptions = {
   readonly input: string;
   readonly output: string;
   /**
-   * The transaction version. In 1 the client adds partitions itself. In 2 the brokers add them, and every EndTxn bumps
-   * the epoch (KIP-890).
+   * The transaction protocol version (KIP-890). With version 1, the client adds partitions to a transaction itself.
+   * With version 2, the brokers add them, and every EndTxn bumps the producer epoch.
    */
   readonly version: 1 | 2;
   readonly transactionTimeoutMs: number;
@@ -195,7 +197,7 @@ export class TransactionalCopier {
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
       } else this.#rewind();
     } catch (error) {
-      // The outcome is unknown only if the commit was requested. Otherwise the transaction cannot have committed.
+      // If the commit was already requested, the transaction's outcome is unknown. Otherwise it can only have aborted.
       if (error instanceof FatalStepError) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {
@@ -262,7 +264,10 @@ export class TransactionalCopier {
     await this.#maybePauseWithin();
   }
 
-  /** Retries `attempt` until it succeeds. An attempt returns an error code, or null if there was no response. */
+  /**
+   * Calls `attempt`, which returns an error code or null for no response, until it succeeds. Throws FatalStepError
+   * after a non-retriable error or `attemptsMax` attempts.
+   */
   async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {

@@ -30,8 +30,8 @@ const earliest = -2;
 export class TopicFetcher {
   readonly positions = new Map<number, number>();
   /**
-   * For each partition, the leader epoch of the last record read. The fetcher skips a leader with an older epoch,
-   * because that leader may not have the record (KIP-320).
+   * The leader epoch of the last batch read in each partition. The fetcher does not fetch from a leader with an older
+   * epoch, because that leader may lack the batch (KIP-320).
    */
   readonly epochs = new Map<number, number>();
   /** The latest high watermark received, by partition. */
@@ -128,9 +128,8 @@ export class TopicFetcher {
     const response = await this.#client.request(leader, listOffsetsApi, { replicaId: -1, isolationLevel: 0, topics });
     const start = response?.topics[0]?.partitions[0];
     if (start?.errorCode !== ErrorCode.NONE || !this.positions.has(partition)) return false;
-    // If the log start offset has passed the position, continue from the log start offset. Otherwise record the
-    // out-of-range position and keep it: the records before it were served as committed, so the position must become
-    // valid again.
+    // If the records at the position were deleted, skip to the log start offset. Otherwise the leader lacks records
+    // that this consumer has already read: report that, and keep retrying at the same position.
     if (start.offset > position) this.positions.set(partition, start.offset);
     else this.#history.outOfRange(reader, topic, partition, position);
     return false;

@@ -1,8 +1,10 @@
 // A producer with the retry rules of Kafka's Java client.
 //
 // An idempotent producer has up to five batches per partition in flight and keeps their sequence numbers across
-// retries. A retry is sent only when no earlier batch is in flight. After a batch with an unknown outcome, it waits for
-// all other batches to finish and then bumps its epoch (KIP-360). A non-idempotent producer sends one batch at a time.
+// retries. A retry is sent only when no earlier batch is in flight. If giving up on a batch leaves a gap in the
+// sequence, the producer waits for the other batches to finish and then bumps its epoch (KIP-360).
+//
+// A non-idempotent producer has one batch per partition in flight.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -20,7 +22,7 @@ export type SimulatedProducerOptions = {
   /** The average pause between two batches of a partition. */
   readonly pauseMs: number;
   readonly deliveryTimeoutMs: number;
-  /** The producer stops after this many records, which keeps long runs small. */
+  /** The producer creates no more batches once it has reached this many records, which keeps long runs small. */
   readonly recordCountMax: number;
   /**
    * For compacted topics: cycles through this many keys, with an occasional unique key. If absent, records have no key.
@@ -36,7 +38,9 @@ type Batch = {
   sequence: number | null;
   attempts: number;
   firstSentMs: number;
-  /** True while every attempt so far was rejected before the append, so that the batch cannot be in the log. */
+  /**
+   * True if the batch cannot be in the log: it was never sent, or every attempt was rejected with NOT_ENOUGH_REPLICAS.
+   */
   isSurelyUnwritten: boolean;
 };
 
@@ -49,8 +53,8 @@ type PartitionQueue = {
   /** One past the last sequence that was acknowledged in this epoch. */
   settledSequence: number;
   /**
-   * True after the producer gave up on a batch that had a sequence number. No new batch is sent until the batches with
-   * later sequence numbers have finished.
+   * True after the producer has given up on a batch that already had a sequence number, which may leave a gap. While it
+   * is true, the producer sends only retries to this partition.
    */
   isUnresolved: boolean;
 };
@@ -232,7 +236,8 @@ export class SimulatedProducer {
 
   #isRetriable(lane: PartitionQueue, batch: Batch, code: number): boolean {
     if (retriable.has(code)) return true;
-    // An out-of-order error is retriable if an earlier batch is still unacknowledged or was abandoned.
+    // OUT_OF_ORDER_SEQUENCE_NUMBER is expected, and so retriable, if an earlier batch is still unacknowledged or has
+    // failed.
     return (
       code === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && (batch.sequence !== lane.settledSequence || lane.isUnresolved)
     );
@@ -256,8 +261,8 @@ export class SimulatedProducer {
   }
 
   /**
-   * Bumps the producer epoch after a sequence gap, once no batch with a sequence number is pending. In the new epoch,
-   * every partition's sequence restarts at 0.
+   * Bumps the producer epoch if a failed batch has left a gap in a partition's sequence. It waits until all batches
+   * that have a sequence number are finished, because the new epoch restarts every sequence at 0.
    */
   #maybeRaiseEpoch(): void {
     if (this.#identity === null) return;

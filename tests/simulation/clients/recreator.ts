@@ -1,5 +1,5 @@
-// Repeatedly creates a topic, writes to it, deletes it and recreates it under the same name. A fetch by topic id must
-// never return a record of another incarnation, even from a broker that was down during the deletion and recreation.
+// Repeatedly creates a topic, writes to it and deletes it, always under the same name. A fetch by topic id must never
+// return a record of an earlier topic of that name, even from a broker that was down during the deletion.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
@@ -17,9 +17,9 @@ export const recreatedTopic = 'reborn';
 const timeoutMs = 1500;
 const pauseMs = 60;
 const batchesMax = 6;
-/** The number of attempts after which the client gives up on one incarnation of the topic, whose leader may be down. */
+/** The maximum number of attempts to write or read the topic. Its leader may be down, so the client then moves on. */
 const attemptsMax = 60;
-/** The first versions that identify topics by id. */
+/** The first Fetch and Produce versions that identify topics by id. */
 const fetchVersion = 13;
 const produceVersion = 13;
 
@@ -50,7 +50,10 @@ export class TopicRecreator {
     return this.#client.sleep(pauseMs * (0.5 + this.#client.random.next()));
   }
 
-  /** Returns the new topic's id, or null on failure. A leftover topic of that name is deleted. */
+  /**
+   * Creates the topic and returns its id, or null on failure. If the topic already exists, this method deletes it, so
+   * that the next attempt can succeed.
+   */
   async #create(): Promise<string | null> {
     const topic = {
       name: recreatedTopic,
@@ -123,7 +126,10 @@ export class TopicRecreator {
     return records.length;
   }
 
-  /** Returns the topic's leader, or null if the queried broker knows no leader or a different topic id. */
+  /**
+   * Asks any broker for the topic's leader. Returns null if that broker does not respond, knows no leader, or has a
+   * different id for the topic.
+   */
   async #leaderOf(topicId: string): Promise<number | null> {
     const found = await this.#client.describe(this.#client.anyBroker(), recreatedTopic);
     const leader = found?.topicId === topicId ? (found.partitions[0]?.leaderId ?? -1) : -1;

@@ -1,5 +1,5 @@
 // An admin client that keeps moving one topic's replicas between the two log directories of their broker (KIP-113). It
-// mostly moves the leader's replicas, even when that broker is cut off and unaware that it has lost leadership.
+// usually picks the last known leader, which may be cut off and no longer the real leader.
 
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../../main/wire/protocol/messages/alter-replica-log-dirs.ts';
@@ -43,8 +43,8 @@ export class LogDirReplicaMover {
   }
 
   /**
-   * Returns a log directory of the broker that holds none of the given partitions. Returns null if the request failed
-   * or if every directory holds one, as during a move.
+   * Returns a log directory of the broker that holds none of the given partitions. Returns null if the request fails or
+   * there is no such directory, which is the case during a move.
    */
   async #nextDirectory(broker: number, partitions: readonly number[]): Promise<string | null> {
     const request = { topics: [{ topic: this.#topic, partitions }] };

@@ -1,4 +1,5 @@
-// The kinds of metadata other than topics that an admin client can set, with the requests that write and read each.
+// Defines the settings that SettingsAdmin changes (quotas, SCRAM credentials, ACLs and configs), with the requests that
+// write and read each kind.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../main/wire/protocol/messages/alter-client-quotas.ts';
@@ -72,8 +73,8 @@ const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
 /**
- * A setting backed by an ACL, whose value is the ACL's host. The value never varies, because a different host would add
- * a second ACL instead of replacing the first.
+ * Treats a topic's ACL as a setting whose value is the ACL's host. The host is always the same, because creating an ACL
+ * with another host would add a second ACL instead of replacing the first.
  */
 const acl: ClusterSettingKind = {
   name: 'ACL of topic',
@@ -99,7 +100,8 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // The broker resource with an empty name applies to all brokers.
+  // Broker configs are set as the cluster-wide default, which has an empty resource name, so there is only one such
+  // setting.
   const isSingle = resourceType === brokerResource;
   return {
     name,

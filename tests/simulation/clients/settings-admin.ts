@@ -1,13 +1,13 @@
-// An admin client for metadata other than topics: quotas, SCRAM credentials, ACLs, and the configs of groups, client
-// metrics and brokers. All brokers must agree on whether each change happened, and an acknowledged change must persist.
+// An admin client that changes quotas, SCRAM credentials, ACLs, and the configs of groups, client metrics and brokers.
+// It checks that every acknowledged change persists, and that all brokers report the same values.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 import { clusterSettingKinds, type SendRequest, type ClusterSettingKind } from './setting-kinds.ts';
 
 /**
- * One setting and the values that it may currently have. It has several possible values when a change was not
- * confirmed, and the client then never changes it again.
+ * A setting and its possible values. After an unconfirmed change, both the old and the new value are possible, and the
+ * client stops changing this setting.
  */
 type Setting = { readonly kind: ClusterSettingKind; readonly key: string; possible: readonly (string | null)[] };
 
@@ -39,7 +39,7 @@ export class SettingsAdmin {
     if (kind === undefined) throw new Error('there are kinds of settings');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
-    // A kind without keys has only one setting, so reuse it.
+    // If this kind allows only one setting per cluster, reuse the existing one.
     const known = kind.isSingle ? this.#settings.find((each) => each.kind === kind) : undefined;
     if (known === undefined) this.#settings.push(setting);
     return known ?? setting;
@@ -50,7 +50,7 @@ export class SettingsAdmin {
     if (possible.length > 1) return;
     const isRemoved = possible[0] !== null && this.#client.random.below(3) === 0;
     const value = isRemoved ? null : kind.draw(this.#client.random);
-    // Until the change is confirmed, either value is possible, even if the client stops waiting for the response.
+    // Until the broker confirms the change, the setting may have either the old or the new value.
     setting.possible = [...possible, value];
     const code = await kind.set(this.#asking(this.#client.anyBroker()), key, value);
     if (code === ErrorCode.NONE) setting.possible = [value];

@@ -43,8 +43,8 @@ export class ShareGroupWorkload {
   }
 
   /**
-   * Describes the first record that was acknowledged to its producer but that no group member has handled yet, or
-   * returns null if there is none.
+   * Finds a successfully produced record that no member of the share group has handled yet. Returns its description, or
+   * null if there is none.
    */
   missing(events: readonly HistoryEvent[]): string | null {
     for (const event of events) {

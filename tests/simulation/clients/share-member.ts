@@ -61,7 +61,8 @@ export class ShareMember {
       if (isMember) await this.#fetchAll();
       await this.#client.sleep(isMember ? this.#options.pauseMs : retryMs);
     }
-    // Sometimes stop without leaving. The member's records then become available when their acquisition locks expire.
+    // Some members stop without leaving the group. Their records become available again when the acquisition locks
+    // expire.
     if (this.#client.random.below(silentOneIn) === 0) return;
     await Promise.all([...this.#sessions].map(([leader, session]) => this.#acknowledge(leader, session, finalEpoch)));
     this.#memberEpoch = finalEpoch;
@@ -116,7 +117,8 @@ export class ShareMember {
     }
     const { held } = session;
     session.held = [];
-    // Also acknowledge held records of partitions that are no longer assigned.
+    // Include the partitions of all unacknowledged records, even those that are no longer assigned to this member, so
+    // that the fetch can acknowledge them.
     const requested = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
     const startMs = this.#client.nowMs;
     const response = await this.#client.request(leader, shareFetchApi, {
@@ -173,8 +175,8 @@ export class ShareMember {
       if (!isFinal(each)) continue;
       const code = codeOf(each.record.partition);
       if (code === ErrorCode.NONE) this.#ledger.done(each.record, this.#client.nowMs);
-      // INVALID_RECORD_STATE means that the lock was lost and another member gets the record. After any other error,
-      // the acknowledgement may still have been written.
+      // INVALID_RECORD_STATE means that this member's acquisition lock is gone, so the acknowledgement had no effect.
+      // After any other error, it may have taken effect.
       else if (code !== ErrorCode.INVALID_RECORD_STATE) this.#ledger.unsure(each.record);
     }
   }

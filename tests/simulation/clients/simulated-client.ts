@@ -1,6 +1,5 @@
-// The common base of simulated producers, consumers and group members: a client on its own node that speaks the Kafka
-// protocol. It finds leaders by asking any broker, and ignores metadata with an older leader epoch than it already
-// knows.
+// The Kafka client that simulated producers, consumers and admin clients are built on. Each instance runs on its own
+// node. It looks up leaders through any broker, and ignores metadata whose leader epoch is older than one it has seen.
 
 import { NodeConnections } from '../../../main/wire/net/node-connections.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
@@ -11,7 +10,10 @@ import { clientPortOf } from '../ports.ts';
 
 export type LeaderAndEpoch = { readonly id: number; readonly epoch: number };
 
-/** The environment that a client needs, provided by the simulated world or the real one (tests/campaign). */
+/**
+ * The clock, network and randomness that a client uses. They are simulated, except in the real-process tests in
+ * tests/campaign.
+ */
 export type ClientEnvironment = {
   readonly nowMs: number;
   runtimeFor(nodeId: number): Pick<Runtime, 'clock' | 'network' | 'random'>;
@@ -33,8 +35,8 @@ export class SimulatedClient {
   readonly #leaders = new Map<string, Map<number, LeaderAndEpoch>>();
   readonly #refreshing = new Map<string, Promise<void>>();
   /**
-   * For each broker, the time at which the throttle from its last response ends. The broker would not read another
-   * request before that time (KIP-219).
+   * The time until which each broker has throttled this client. The client sends no request to the broker before then
+   * (KIP-219).
    */
   readonly #quietUntilMs = new Map<number, number>();
   #asked: number;
@@ -85,7 +87,7 @@ export class SimulatedClient {
       if (throttleMs > 0) this.#quietUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
       return response;
     } catch (error) {
-      // A broker that is shutting down serves fewer APIs, which causes ProtocolError. Treat that as no response.
+      // Treat a ProtocolError as no response. It occurs when a broker that is shutting down no longer serves the API.
       if (error instanceof NetworkError || error instanceof ProtocolError) return null;
       throw error;
     }

@@ -1,4 +1,4 @@
-// Periodically deletes records from the start of a topic, and records the low watermark in each response.
+// Periodically sends DeleteRecords for a topic, and adds the returned low watermarks to the history.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';

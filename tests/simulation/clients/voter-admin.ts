@@ -21,28 +21,30 @@ type Quorum = {
 };
 
 /**
- * The last confirmed voter status of a node, and the quorum epoch of the confirmation. Every leader of a later epoch
- * must report the same status. Null if a change was not confirmed and may still take effect.
+ * Whether a node was confirmed to be a voter, and in which quorum epoch. Leaders of later epochs must agree. Null means
+ * unknown, because an unconfirmed change may still take effect.
  */
 type Expected = { readonly votes: boolean; readonly epoch: number } | null;
 
 const timeoutMs = 1500;
 const retryMs = 50;
 /**
- * The timeout of DescribeQuorum. It is short so that the client soon tries the next broker, because a broker that is
- * cut off from the controller cannot respond.
+ * The timeout of DescribeQuorum requests. A broker that is cut off from the controller cannot respond, so a short
+ * timeout lets the client move on to the next broker.
  */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** A voter change that takes longer than this counts as slow. Changes in a healthy cluster are faster. */
+/** A voter removal that takes longer than this counts as slow. It never takes this long in a healthy cluster. */
 const longMs = 300;
 
 export type VoterAdminOptions = {
   /** Returns the highest epoch that any quorum node has reported. */
   readonly epochNow: () => number;
-  /** Called when a RemoveRaftVoter request is sent directly to the leader of a quorum with more than two voters. */
+  /**
+   * Called when the client sends RemoveRaftVoter directly to the quorum leader, if the quorum has more than two voters.
+   */
   readonly onLeaving: (leader: number) => void;
-  /** If true, the admin makes no more changes after a slow removal until the cluster has recovered. */
+  /** If true, a slow voter removal pauses all further voter changes until the cluster has recovered. */
   readonly isPatient: boolean;
 };
 
@@ -69,8 +71,8 @@ export class VoterAdmin {
   async run(pauseMs: number): Promise<void> {
     const { random } = this.#client;
     while (!this.#client.isStopped) {
-      // Try every broker: in a partitioned network, a node on either side may believe that it is the leader and
-      // respond.
+      // Rotate through the brokers. During a network partition, this also reaches a deposed leader that still believes
+      // it leads.
       const broker = this.#client.anyBroker();
       const quorum = await this.#describe(broker);
       if (quorum === null) {
@@ -101,8 +103,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is more likely, so that most nodes are usually voters. The simulation needs a large
-   * voter set to detect an isolated leader that wrongly removes the other voters.
+   * Adds or removes voters. Adding is more likely, which keeps the voter set large. Some bugs show only with many
+   * voters, such as an isolated leader that removes all the others.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;
@@ -133,8 +135,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Marks a node's voter status as unknown, and returns a callback that records the result. After any outcome other
-   * than success, the status stays unknown until the next `resetExpectations`.
+   * Call this before a voter change. It marks the node's status as unknown, and returns a callback for the response's
+   * error code. If the change fails, the status stays unknown until `resetExpectations` is called.
    */
   #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
     const before = this.#expected.get(id);
@@ -148,8 +150,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adopts the next observed voter set as the expected one. Call it after recovery, when no earlier request can be
-   * pending.
+   * Makes the next DescribeQuorum response the baseline for later checks. Call it after the cluster has recovered, when
+   * no earlier voter change can still take effect.
    */
   resetExpectations(): void {
     this.#isResetDue = true;
