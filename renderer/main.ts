@@ -16,7 +16,10 @@ import { SavedSchemas } from './state/schemas.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
 
-/** The page waits this long for its preferences, so that it does not appear in the wrong theme first. */
+/**
+ * The page waits at most this long for the stored preferences before it renders, so that it does not flash the wrong
+ * theme.
+ */
 const preferencesWaitMs = 300;
 
 const target = document.getElementById('app');

@@ -1,4 +1,4 @@
-// The script of the HTML report. It shows the report's run on the stage, with the same replay component as the app.
+// The script embedded in the HTML report of a drill run. It replays the run with the same component as the app.
 // build/building/report-player.mjs bundles it.
 
 import { mount } from 'svelte';

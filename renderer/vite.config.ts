@@ -22,8 +22,8 @@ function contentSecurityPolicy(): Plugin {
 }
 
 /**
- * Compiles Lucide icons to static SVG markup. The library builds each icon from data, element by element, and a
- * screen's dozen icons took a tenth of its opening time.
+ * A plugin that compiles Lucide icons to static SVG markup. Lucide otherwise builds each icon element by element at run
+ * time, which took a tenth of the time to open a screen.
  */
 function drawnIcons(): Plugin {
   const attributes = (of: Readonly<Record<string, string>>): string =>
@@ -61,8 +61,8 @@ export default defineConfig({
     rolldownOptions: {
       // Do not print plugin timings when the app is built at startup.
       checks: { bundlerTimings: false },
-      // Fetching a small file costs more than its code does. Bundle everything for the first screen into one file, and
-      // the small modules that several other screens share into a second file.
+      // Loading many small files is slow, so merge them. All code for the first screen goes into one chunk. Modules
+      // that at least two other chunks share go into a second one.
       output: {
         codeSplitting: {
           groups: [

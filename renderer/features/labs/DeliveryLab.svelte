@@ -1,6 +1,7 @@
 <!--
-  The delivery semantics lab: a matrix of client configurations by fault. Each column is one drill that applies a fault
-  to all seven clients at once. Each cell shows how many of that client's records were lost or duplicated.
+  The delivery semantics lab. Its table has a row for each client configuration and a column for each fault. Running a
+  column starts one drill, which applies that fault to all seven clients. Each cell shows how many of the client's
+  records were lost or duplicated.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -49,7 +50,7 @@
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // When a run ends, reload the results and start the next queued fault.
+    // This effect reloads the results and starts the next queued fault, but only when no drill is running.
     if (running !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((answer) => answer.runs));
     const [next, ...others] = untrack(() => waiting);

@@ -19,7 +19,10 @@
     load: FlowDiagramData;
     skew: SkewMetrics;
     recordBytes: number;
-    /** The largest partition share across all diagrams shown side by side, so that they use the same scale. */
+    /**
+     * The fraction of all records at which a partition's bar is full. Diagrams shown side by side get the same value,
+     * so that they have the same scale.
+     */
     most: number;
     /** Available height in pixels. */
     room?: number;

@@ -1,4 +1,7 @@
-<!-- Looks up a typed key's hash, partition and consumer, both in the current setup and with the fix. -->
+<!--
+  A field in which the user types a key. It shows the key's hash, and the partition and consumer that get the key
+  before and after the proposed fix for key skew.
+-->
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import { findPartitionsForKey, computeRangeAssignment } from '../../../main/rehearsal/labs/models/key-load.ts';

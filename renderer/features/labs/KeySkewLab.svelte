@@ -1,6 +1,6 @@
 <!--
-  The calculated view of the key-skew lab. It compares the current setup with the proposed fix, without running a
-  workload.
+  The main view of the key-skew lab. It computes the load of the current setup and of the proposed fix, and shows them
+  side by side. It runs no workload.
 -->
 <script lang="ts">
   import {
@@ -24,7 +24,8 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const model = getModel();
-  // Depend on the ids as text, so that the loads are not computed again at every update of the cluster.
+  // The list of broker ids is a new array after every cluster update. As a JSON string it compares equal, so the loads
+  // are recomputed only when the ids change.
   const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
   const setup = $derived(readKeyLabSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
@@ -36,8 +37,8 @@
   const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers if more consumers alone
-   * would remove the overload. They do not relieve a broker.
+   * A suggestion to add consumers instead of splitting hot keys, which breaks their ordering. It is offered only if
+   * more consumers would remove the overload, and so never when a broker is the bottleneck.
    */
   const cheaper = $derived.by(() => {
     const fix =

@@ -1,7 +1,6 @@
 <!--
-  An alternative fix that only adds consumers, offered if that alone would remove the overload. Unlike splitting a hot
-  key, it preserves the key's ordering. It is not offered when a broker is the bottleneck, because more consumers would
-  not help.
+  The page of the key-skew lab. It shows either the computed loads or a live run on the cluster, with the buttons that
+  start and end a run.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -22,7 +21,7 @@
 
   const { cluster, kept, router } = getPage();
   const model = getModel();
-  /** The calculated view works with any cluster, but a live run needs a local one. */
+  /** Whether the cluster is external. The lab can compute loads for any cluster, but a live run needs a local one. */
   const isElsewhere = $derived(model.current.facts.external !== null);
   const feed = new KeyLabFeed(cluster.bridge);
   onMount(() => feed.follow());

@@ -37,7 +37,10 @@
   const load = $derived(computeKeyLoad(setup, keys, JSON.parse(layoutText) as typeof run.layout));
   const measured = $derived(buildMeasuredFlowData(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
-  /** Scale to the computed loads before and after the fix, so that the scale does not change with every sample. */
+  /**
+   * The fraction of all records at which a partition's bar is full. It comes from the computed loads instead of the
+   * measured ones, so that the scale does not change with every sample.
+   */
   const most = $derived(
     Math.max(
       ...computeKeyLoad(setup, keys).partitions.map(({ share }) => share),

@@ -1,6 +1,6 @@
 <!--
-  The records of one client in one run: the totals by outcome, and the history of each record with the selected
-  outcome.
+  Shows what happened to one client's records in a drill run. It counts the records by outcome, such as lost or
+  duplicated, and lists the records that had the selected outcome.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

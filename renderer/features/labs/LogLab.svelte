@@ -1,4 +1,7 @@
-<!-- The retention and compaction lab. It writes updates to a topic with minimal segments and shows what is removed. -->
+<!--
+  The retention and compaction lab. It writes keyed records to a topic with 1 MB segments, and shows which data Kafka
+  removes.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
@@ -26,8 +29,8 @@
   const scenario = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
   const view = $derived(scenario && model.current.partitions.get(scenario.topic)?.[0]);
   /**
-   * The log end offset known from the last produce response. It is kept because the cluster model reports new offsets
-   * slightly later.
+   * The log end offset according to the last produce response. The cluster model reports a new log end offset slightly
+   * later, so it may be outdated when the next write starts.
    */
   let lastAcknowledged = { topic: '', end: 0 };
   const written = (): number =>
@@ -36,7 +39,8 @@
   let busy = $state(false);
   let forgotten = 0;
 
-  // Trigger retention checks for this topic only. A shorter cluster-wide interval would also affect other topics.
+  // The topic on which the lab triggers frequent retention checks, or undefined if it needs none. Lowering the broker's
+  // check interval instead would affect all topics.
   const checkedTopic = $derived(scenario?.name === 'retention' ? view?.topic : undefined);
   $effect(() => {
     const topic = checkedTopic;

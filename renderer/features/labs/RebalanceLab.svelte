@@ -1,5 +1,6 @@
 <!--
-  The rebalance lab: applies the same event to three groups with different protocols, and compares their timelines.
+  The rebalance lab. It runs three consumer groups with different rebalance protocols through the same event, such as a
+  member joining, and compares their timelines.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -37,7 +38,8 @@
   const running = $derived(feed.isRunning ? feed.run : null);
 
   $effect(() => {
-    // Reload when a run ends or another event is selected.
+    // Load the latest run of the selected event. This effect runs again when a drill ends or the user selects another
+    // event.
     const name = event?.name;
     if (running !== null || name === undefined) return;
     untrack(() => void last.load(newestOf(name), { forget: true }));

@@ -10,7 +10,7 @@ export type PartitionFlowRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The partition's leader, or null in a predicted load where the controller has yet to choose the leaders. */
+  /** The partition's leader. It is null in a predicted load that does not model the brokers' bandwidth. */
   readonly leader: number | null;
   /** The measured consumer lag, or null in a predicted load. */
   readonly lag: number | null;
@@ -23,7 +23,10 @@ export type FlowBlock = {
   readonly busyShare: number | null;
   readonly perSecond: number;
   readonly lag: number | null;
-  /** First row and row count of this block. A consumer with non-adjacent partitions has several blocks. */
+  /**
+   * `row` is the index of the first partition row that this block spans, and `rows` is the number of rows. A consumer
+   * whose partitions are not adjacent gets several blocks.
+   */
   readonly row: number;
   readonly rows: number;
 };
@@ -59,7 +62,10 @@ export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribu
   return { flows: load.flows, rows, side: 'Consumers', blocks: members };
 }
 
-/** Combines a run's measured partition and consumer loads with the computed key flows of its current layout. */
+/**
+ * Builds the diagram data for a live run. The loads of partitions, consumers and brokers are measured. The flows from
+ * keys to partitions are computed, and come from `load`.
+ */
 export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
@@ -80,8 +86,9 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribut
 export const saturatedAbove = 0.85;
 
 /**
- * Returns the used fraction of a broker's bandwidth, or null if it has no limit. It is capped at 1, because a response
- * that was partly sent before the measuring window counts in full.
+ * Returns the fraction of a broker's bandwidth that is in use, or null if the bandwidth is unlimited. The result is
+ * capped at 1. The measured rate can exceed the limit, because it includes all of a response that began before the
+ * measuring window.
  */
 export function linkLoadOf({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
   return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
@@ -133,7 +140,7 @@ export type FlowDiagramLayout = {
   readonly bands: readonly KeyFlowBand[];
 };
 
-/** The diagram's target height in pixels if the available height is smaller or unknown. */
+/** The diagram aims for at least this height in pixels, even if less space is available. */
 const heightLeast = 312;
 const rowHeightLeast = 14;
 const rowHeightMost = 48;
@@ -143,8 +150,10 @@ const keyHeightLeast = 18;
 export const bandViewBoxWidth = 100;
 
 /**
- * Lays out the key flow diagram. `most` is the fraction of all records at which a partition's bands fill the full
- * height of its row. `rowOf` returns a partition's row.
+ * Computes the positions of the keys, bands and partition rows in the key flow diagram.
+ *
+ * `most` sets the scale: the bands into a partition fill its row if the partition receives this fraction of all
+ * records. `rowOf` returns the row index of a partition.
  */
 export function layOutFlowDiagram(
   flows: KeyLoadDistribution['flows'],

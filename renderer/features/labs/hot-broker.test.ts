@@ -10,7 +10,7 @@ const query = (name: string): string => (name === 'case' ? 'broker' : '');
 const setup = readKeyLabSetup(query, '', [4, 5, 6]);
 const keys = expandKeyStream(setup.stream);
 
-test('in the hot broker case, one broker is overloaded while the others and all consumers are not', () => {
+test('the `case=broker` scenario overloads one broker, but no other broker and no consumer', () => {
   const load = computeKeyLoad(setup, keys);
   const { rows, blocks } = buildPredictedFlowData(setup, load);
   expect(rows.map(({ partition }) => partition)).toEqual([0, 3, 6, 9, 1, 4, 7, 10, 2, 5, 8, 11]);
@@ -23,7 +23,7 @@ test('in the hot broker case, one broker is overloaded while the others and all 
   expect(describeBrokerLoad(setup, computeBrokerLoads(setup, load))).toMatch(/^Broker 4 needs 14\d.*even spread/);
 });
 
-test('the proposed composite key keeps every broker below 85 % of its bandwidth', () => {
+test('splitting the hot keys keeps every broker below 85 % of its bandwidth', () => {
   const fixed = computeKeyLoad(setup, keys, readProposedKeyLabLayout(query, setup.layout));
   expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
 });

@@ -77,7 +77,7 @@ test('keeps keys that contain commas or numbers intact, including on the first l
   expect(keysOf('shoes')).toEqual(['shoes']);
 });
 
-test('the key-skew lab defaults to the Black Friday scenario, with a composite key as the proposed fix', () => {
+test('the key-skew lab defaults to three hot keys, and proposes a composite key as the fix', () => {
   const setup = readKeyLabSetup(() => '', '', [1, 2, 3]);
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });

@@ -37,8 +37,8 @@ export type ParsedKeyList = {
 };
 
 /**
- * Parses a key list. Each line holds a key, which may repeat, or a key and its record count. Counts can be in a CSV
- * column before or after the key, quoted or not, or precede the key as in `uniq -c` output.
+ * Parses a list with one key per line, optionally with a record count. The count can be a CSV column before or after
+ * the key, or a prefix as in `uniq -c` output. The counts of a repeated key are added up.
  */
 export function parseKeyList(text: string): ParsedKeyList {
   // Skip blank lines, code fences, and the borders and footer of a table printed by a database client.
@@ -55,7 +55,8 @@ export function parseKeyList(text: string): ParsedKeyList {
   let [lines, uncounted] = [0, 0];
   for (const [index, row] of rows.entries()) {
     const { key, weight } = weigh(row);
-    // In a list with counts, a first line with only words is a header, such as `key,count`.
+    // Skip empty keys and a header line such as `key,count`. The first line is a header if it has a word where the
+    // other lines have a count.
     if (key === '' || (index === 0 && weight === null && rows.length > 1 && isHead.test(row))) continue;
     lines += 1;
     if (weight === null) uncounted += 1;

@@ -1,6 +1,8 @@
-// Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link. The default is the Black
-// Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders. With
-// `case=broker`, the hot partitions share a leader instead of a consumer, and the brokers' bandwidth is limited.
+// Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link.
+//
+// The default scenario ("Black Friday") has twelve partitions, four consumers, and three hot keys that make up 60 % of
+// the records. All three hot keys go to one consumer. With `case=broker`, they go to one broker instead, and each
+// broker's bandwidth is limited.
 
 import type { KeyLabSetup, KeyDistribution, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -11,9 +13,15 @@ export type KeyDistributionKind = KeyDistribution['kind'];
 
 /** These keys hash to partitions 0, 1 and 2 of 12, which the range assignor gives to one consumer. */
 const hotConsumerKeys = 'shoes 20, games 20, phones 20';
-/** These keys hash to partitions 0, 3 and 6 of 12, which have one leader but three consumers. */
+/**
+ * These keys hash to partitions 0, 3 and 6 of 12. Those partitions have the same leader, but are assigned to three
+ * different consumers.
+ */
 const hotBrokerKeys = 'shoes 20, watches 20, toys 20';
-/** The defaults that make the brokers' bandwidth the bottleneck instead of the consumers' work. */
+/**
+ * The parameter defaults for `case=broker`. Large records and no processing time make the broker's bandwidth the
+ * bottleneck instead of the consumers.
+ */
 const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes: 2000, work: 0 };
 const brokersMax = 3;
 
@@ -41,7 +49,7 @@ export function readHotKeysText(query: Query): string {
   return query('hot') || (isHotBrokerCase(query) ? hotBrokerKeys : hotConsumerKeys);
 }
 
-/** Returns the brokers on which the lab can place its topic. */
+/** Returns the ids of up to three brokers for the lab's topic. It picks active brokers, unless none is active. */
 export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
   const active = brokers.filter(({ registration }) => registration === 'active');
   return (active.length > 0 ? active : brokers).slice(0, brokersMax).map(({ id }) => id);

@@ -43,7 +43,7 @@ test('describeLayoutDrawbacks explains the cost of each fix for key skew', () =>
   );
 });
 
-test('suggests more consumers instead of split keys if one consumer can handle the hottest partition', () => {
+test('suggests adding consumers if that alone removes the overload', () => {
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
@@ -55,7 +55,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('describeKeyLabRun reports whether the lag drained after the fix, or that there was hardly any lag to drain', () => {
+test('describeKeyLabRun reports how the lag developed after the fix was applied', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

@@ -42,7 +42,10 @@ export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly
   return `${grows}, though an even spread would need only ${formatPercent(average)}.`;
 }
 
-/** Names the saturated broker of a run, or returns null unless exactly one of several is saturated. */
+/**
+ * Returns a sentence that names the run's saturated broker. Returns null unless the run has several brokers and exactly
+ * one of them is saturated.
+ */
 function describeSaturation({ brokers }: KeyLabRunView): string | null {
   const [busiest, next] = brokers
     .map((each) => ({ id: each.id, load: linkLoadOf(each) ?? 0 }))

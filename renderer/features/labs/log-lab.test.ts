@@ -17,6 +17,6 @@ test('a tombstone has a null value and the key of an earlier update', () => {
   expect(tombstoneRecord(23).value).toBeNull();
 });
 
-test("the lab's topics sort after user topics", () => {
+test("the lab's topic names are recognized as belonging to a drill or lab", () => {
   expect(cleanupScenarios.filter(({ topic }) => !isDrillOrLabResource(topic))).toEqual([]);
 });

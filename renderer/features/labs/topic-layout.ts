@@ -13,7 +13,10 @@ export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): read
   return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);
 }
 
-/** Returns a topic's partition count and the size of its largest group. `members` is null if it has no consumers. */
+/**
+ * Returns a topic's partition count, and the number of consumers in the largest group that reads it. `members` is
+ * capped at the lab's maximum, and is null if the topic has no consumers.
+ */
 export function countPartitionsAndConsumers(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,
   topic: string,

@@ -1,6 +1,6 @@
 <!--
-  Shows the current course step above every screen, with a button to the next one. It also marks a drill as done when
-  the drill passes, however it was started.
+  A bar above the cluster's screens that shows the current step of the course, with a button to the next step. It also
+  marks a drill step as done when that drill passes, even if the user started the drill outside the course.
 -->
 <script lang="ts">
   import GraduationCap from '@lucide/svelte/icons/graduation-cap';
@@ -36,7 +36,8 @@
       beginStep(page, next.step);
       return;
     }
-    // Leave the current step and open the Learn screen, so that the next lesson starts with its introduction.
+    // This lesson has no step to continue with. Open the Learn screen instead of the next step, so that the user sees
+    // the next lesson's introduction first.
     preferences.courseStep = null;
     router.go('learn', [], next === null ? {} : { lesson: next.lesson.id });
   }

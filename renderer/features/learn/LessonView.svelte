@@ -14,7 +14,8 @@
   const { preferences, router } = page;
 
   function mark(id: string, isDone: boolean): void {
-    // Select the lesson explicitly. Otherwise finishing it would switch the page to the next one.
+    // Pin this lesson in the URL. Without that, the page shows the first unfinished lesson, so it could switch lessons
+    // when the user ticks off the last step.
     router.setQuery({ lesson: lesson.id });
     preferences.setCourseStepDone(id, isDone);
   }

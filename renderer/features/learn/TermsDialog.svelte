@@ -1,6 +1,6 @@
 <!--
-  A dialog (F1) that explains every Kafka term on the current screen. Keyboard and screen reader users need it because
-  terms in plain text cannot be focused. It also shows each term's link, which the tooltips do not.
+  A dialog, opened with F1, that explains the Kafka terms on the current screen and links to related pages. It makes
+  the explanations available to keyboard and screen reader users, who cannot hover over a term for its tooltip.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';

@@ -45,7 +45,7 @@ export function describeStep(step: CourseStep, drills: readonly DrillSummary[]):
 export function beginStep({ preferences, router }: Pick<Page, 'preferences' | 'router'>, step: CourseStep): void {
   const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
-  // Hide the welcome invitation to the first drill, because the user has started the course instead.
+  // Dismiss the welcome message that suggests a first drill, because the user has started the course instead.
   preferences.welcomed = true;
   router.go(screen, path, query);
 }

@@ -12,7 +12,7 @@ test.each([
   ['acks=all needs min.insync.replicas', ['acks', 'min.insync.replicas']],
   ['my-transactions, transactions_2 and segment.jitter.ms', []],
   ['Its private key', []],
-])('the terms in %j are %j', (text, names) => {
+])('finds in the text %j the glossary terms %j', (text, names) => {
   expect(namesIn(text)).toEqual(names);
 });
 
@@ -26,7 +26,7 @@ test('every explanation is one sentence', () => {
   expect(glossary.filter(({ explanation }) => /\. /.test(explanation) || !explanation.endsWith('.'))).toEqual([]);
 });
 
-test('every linked drill exists', () => {
+test('every drill that the glossary links to is part of the course', () => {
   const drills = lessons.flatMap(({ steps, furtherDrills }) => [...steps.map(({ id }) => id), ...furtherDrills]);
   const linked = glossary.flatMap(({ place }) =>
     'screen' in place && place.screen === 'drills' ? (place.path ?? []) : [],

@@ -34,7 +34,10 @@ export function distinctTermsIn(texts: readonly string[]): readonly GlossaryTerm
   return [...new Set(texts.flatMap((text) => findTerms(text).map(({ term }) => term)))];
 }
 
-/** Returns the term with exactly this name first, then those whose name matches, then those whose explanation does. */
+/**
+ * Searches the glossary. The results are ordered by how they match: an exact name or alias first, then partial matches
+ * of a name or alias, then matches in the explanation.
+ */
 export function searchGlossary(search: string): readonly GlossaryTerm[] {
   const exact = termsBySpelling.get(search.trim().toLowerCase());
   const byName = glossary.filter((term) => containsEveryWord(spellingsOf(term).join(' '), search));

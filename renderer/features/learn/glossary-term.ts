@@ -4,7 +4,7 @@ import type { Query, ScreenName } from '../../state/route.ts';
 
 export type GlossaryLinkTarget =
   | { readonly screen: ScreenName; readonly path?: readonly string[]; readonly query?: Query; readonly label?: string }
-  /** A tab of a partition's page. The link uses the cluster's busiest topic. */
+  /** A tab of a partition's page. The link opens partition 0 of the cluster's busiest topic. */
   | { readonly partitionTab: 'segments' | 'replicas' | 'producers' };
 
 export type GlossaryTerm = {
@@ -14,7 +14,10 @@ export type GlossaryTerm = {
   /** One sentence that is true of Apache Kafka 4.3.1. */
   readonly explanation: string;
   readonly place: GlossaryLinkTarget;
-  /** Whether the word is so frequent that it is explained only in labels and headings. */
+  /**
+   * Whether the term is very common, like "topic". Such a term gets a tooltip only in labels and headings, and not in
+   * running text.
+   */
   readonly isEveryday: boolean;
 };
 

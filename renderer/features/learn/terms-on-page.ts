@@ -1,15 +1,18 @@
-// Finds glossary terms in the rendered page, so that no screen has to mark them up and accessible names stay as they
-// are. `data-term` makes an element count as a label, and `data-no-terms` excludes it.
+// Finds glossary terms in the rendered DOM and provides their tooltips. Screens therefore need no markup for terms,
+// which would change accessible names.
+//
+// Two attributes adjust the search. `data-no-terms` excludes an element. `data-term` treats an element as a label, so
+// that even very common terms in it get a tooltip.
 
 import type { TooltipTermExplainer, Explanation } from '../../ui/explainer.ts';
 import { distinctTermsIn, findTerms } from './find-terms.ts';
 import type { GlossaryTerm } from './glossary-term.ts';
 
-/** Elements that name something. Everyday terms such as "topic" are explained only there, and not in every sentence. */
+/** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
 const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
- * A selector for elements whose text gets no term tooltips: the user's own data, and menus, which a tooltip would
- * cover.
+ * A selector for elements that get no glossary tooltips. They either hold the user's own data, or are menus that a
+ * tooltip would cover.
  */
 const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
@@ -51,7 +54,8 @@ export const termExplainer: TooltipTermExplainer = {
     const isField = control instanceof HTMLInputElement || control instanceof HTMLSelectElement;
     const label = isField ? control.labels?.[0] : control.closest(labels);
     if (!label || control.closest('[data-no-terms]')) return null;
-    // A label may also contain the field's options, so read only its first text.
+    // Search only the label's first text node, because a label can wrap its field and so also contain the field's
+    // options.
     const terms = distinctTermsIn(textsIn(label).slice(0, 1));
     const term = terms.find(({ isEveryday }) => !isEveryday) ?? (isField ? undefined : terms[0]);
     return term ? explain(term, control.getBoundingClientRect()) : null;

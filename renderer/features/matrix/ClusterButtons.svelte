@@ -30,7 +30,10 @@
   .space {
     flex: 1;
   }
-  /* The table's toolbar is full. When it is narrow, show only the icons, so that nothing wraps when a count grows. */
+  /*
+   * The table view's toolbar has little room to spare. When it is narrow, hide these buttons' labels, so that it does
+   * not wrap when its partition counts get longer.
+   */
   @container (max-width: 900px) {
     .word {
       position: absolute;

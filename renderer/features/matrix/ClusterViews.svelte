@@ -10,10 +10,11 @@
   const { router, preferences } = getPage();
   const model = getModel();
 
-  // The default view for the cluster's size. It is computed once, so that creating a topic does not switch the view.
+  // The view to use if neither the URL nor the preferences select one. It depends on the cluster's size, and is
+  // computed only once so that creating a topic does not switch views.
   const bySize = untrack(() => defaultViewForClusterSize(model.current));
-  // The view that the URL last requested. It stays in effect when the URL stops requesting one, for example after the
-  // table's filter is cleared.
+  // The last view that the URL selected. It is remembered because clearing the table's filter removes the selection
+  // from the URL, and that must not switch views.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {
     requested = requestedView(router.route.query) ?? requested;

@@ -35,8 +35,9 @@
   const shape = $derived(matrixStructureKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
-    // Without a health filter, the rows change only when topics, partition counts or replication factors do. Depending
-    // only on `shape` avoids rebuilding 10,000 rows on every cluster update.
+    // Avoid rebuilding up to 10,000 rows on every cluster update. `shape` changes only with the topics, their partition
+    // counts and their replication factors. The rows depend on the rest of the model only while a health filter is
+    // active.
     void shape;
     const source = filtered ? model.current : untrack(() => model.current);
     return buildReplicaMatrixRows(source.topics, source.partitions, {
@@ -55,8 +56,8 @@
   let scroller = $state<HTMLElement>();
   let grid = $state<HTMLElement>();
   let scrollTop = $state(0);
-  // An initial estimate that covers only the rows that are certainly visible, as in DataTable. The other visible rows
-  // are added before the first paint, and the overscan rows later.
+  // The height of the viewport. It starts as a low estimate, so that the first render builds few rows. The measured
+  // height replaces it before the first paint.
   let viewHeight = $state(innerHeight * 0.5);
   let beyond = $state(0);
   $effect(() => deferRendering(() => (beyond = overscanRows)));

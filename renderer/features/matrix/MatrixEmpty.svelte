@@ -13,7 +13,10 @@
   const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
-  /** Whether internal topics were excluded. A health filter includes them even while they are hidden. */
+  /**
+   * Whether hidden internal topics were left out of the search. The "Under-replicated" and "No leader" filters always
+   * include internal topics.
+   */
   const leavesOut = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(
     model.current.topics

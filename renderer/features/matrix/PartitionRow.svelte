@@ -27,7 +27,7 @@
 
   const name = $derived(`${partition.topic}-${partition.partition}`);
   const isr = $derived(partition.inSyncReplicas.toSorted((a, b) => a - b));
-  /** Excludes replicas that a reassignment is adding. */
+  /** The number of replicas, not counting those that a reassignment is still adding. */
   const replicaCount = $derived(partition.replicas.length - (partition.move?.adding.length ?? 0));
   const preferred = $derived(preferredLeader(partition));
   const lastColumn = $derived(brokers.length + 2);

@@ -50,7 +50,10 @@
   const trailing = $derived(
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
   );
-  /** Only a replica outside the ISR can be ahead of the leader. */
+  /**
+   * Whether the replica's log is longer than the leader's. This can happen if the replica has diverged and has not
+   * truncated its log yet.
+   */
   const isAhead = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
@@ -98,7 +101,10 @@
 <style>
   .cell {
     display: grid;
-    /* Shrink the status word before the offset, because the glyph also shows the status. */
+    /*
+     * When the cell is narrow, the status label shrinks and the offset stays whole, because the icon also shows the
+     * status.
+     */
     grid-template-columns: 12px minmax(0, 1fr) auto 34px;
     align-items: center;
     gap: 3px;
@@ -167,7 +173,10 @@
   .frozen-leader {
     grid-template-columns: 12px minmax(0, 1fr) auto auto;
   }
-  /* Truncate two-word statuses instead of hiding them, because the first word is still informative. */
+  /*
+   * The labels of these two statuses have two words. Cut them off with an ellipsis instead of hiding them, because the
+   * first word is still informative.
+   */
   .dead-leader .word > span,
   .frozen-leader .word > span {
     display: block;

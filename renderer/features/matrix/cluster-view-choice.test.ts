@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { testTopic } from '../../state/fixtures.test-data.ts';
 import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
-test('a URL with a table filter opens the table view, unless it explicitly requests the stage view', () => {
+test('requestedView returns the table view for a URL with a table parameter, unless the URL has view=stage', () => {
   expect(requestedView({})).toBeNull();
   for (const query of [{ filter: 'orders' }, { show: 'offline' }, { network: 'shown' }]) {
     expect(requestedView(query)).toBe('table');

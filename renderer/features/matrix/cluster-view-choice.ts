@@ -12,8 +12,8 @@ const stageBrokersMax = 12;
 const stagePartitionsMax = 200;
 
 /**
- * URL parameters that imply the table view. Links from versions without the stage view have no `view` parameter, and
- * must still open the table that they filter.
+ * URL parameters that select the table view if the URL has no `view` parameter. Links saved in older versions, which
+ * had only the table view, must still open the table.
  */
 const tableParameters = ['filter', 'show', 'network'];
 

@@ -20,7 +20,7 @@ export function buildLinkMenu(
   const own = faults.filter(
     ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
   );
-  // A broker cannot tell its clients apart, so a fault on one client's link affects all of them.
+  // A network fault applies to all clients of a broker, even if the user picked the link of a single client.
   const scope = peer === 'clients' ? `all clients of broker ${brokerId}` : 'both ways';
   return [
     {
