@@ -1,9 +1,12 @@
-// The size limit of schema and template files, and the detection of a schema's language. Pure.
+// Limits the size of schema and template files, and detects whether a schema is Avro, Protobuf or JSON Schema. Pure.
 
 import { findJsonValueEnd } from '../json/json-extent.ts';
 import { isArray, isObject, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 
-/** Parsing takes up to 40 times the size of the text in memory. The largest public schemas have a few megabytes. */
+/**
+ * The maximum size of a schema or template file. Parsing needs up to 40 times the file's size in memory, and the
+ * largest public schemas have only a few megabytes.
+ */
 export const schemaFileBytesMax = 8 * 1024 * 1024;
 export const schemaFileLimitMessage = `a schema or template can have at most ${schemaFileBytesMax / 1024 / 1024} MB`;
 
@@ -45,8 +48,8 @@ const jsonKeywords = [
 const jsonTypes: readonly Json[] = ['object', 'integer', 'number'];
 
 /**
- * Infers a parsed schema's language from its top-level keywords, and for an array from those of its items. Other nested
- * objects are not searched, because Avro attributes and JSON Schema properties can have any name.
+ * Infers whether a JSON document is an Avro schema, a JSON Schema or a registry response with Protobuf. It checks only
+ * top-level keywords and the `items` of an array type, because nested objects can use any keyword as a property name.
  */
 function languageOf(schema: Json): Language {
   if (!isObject(schema)) return typeof schema === 'boolean' ? 'json' : 'avro';

@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
 import { extractSchemas } from './schema-text.ts';
 
-test.each([']', '}'])(
-  'extractSchemas returns a stray %s after a schema as a separate text, so that the parser rejects it',
-  (bracket) => {
-    const texts = extractSchemas(`{"type":"int"}${bracket}`, 'Avro').map(({ text }) => text);
-    expect(texts).toEqual(['{"type":"int"}', bracket]);
-  },
-);
+test.each([']', '}'])('extractSchemas returns a stray %s after a schema as a second schema text', (bracket) => {
+  const texts = extractSchemas(`{"type":"int"}${bracket}`, 'Avro').map(({ text }) => text);
+  expect(texts).toEqual(['{"type":"int"}', bracket]);
+});

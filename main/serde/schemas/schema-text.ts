@@ -1,5 +1,5 @@
-// Extracts schemas from pasted text: a bare schema, a registry response, or several of either where one references the
-// others. Pure.
+// Extracts schemas from pasted text. The text can hold several schemas that refer to each other. Each is either a bare
+// schema or a schema registry response. Pure.
 
 import { findJsonValueEnd } from '../json/json-extent.ts';
 import { InvalidSchema } from './invalid-schema.ts';
@@ -13,8 +13,8 @@ export type SchemaText = {
 const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' };
 
 /**
- * Splits the text into schemas and unwraps registry responses. Throws InvalidSchema for a response in another schema
- * format.
+ * Splits the text into schemas, taking the schema out of each registry response. Throws InvalidSchema if a response
+ * holds a schema that is not in `language`.
  */
 export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
@@ -32,7 +32,8 @@ function documentsOf(text: string): readonly string[] {
     while (/[\s,;]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) return documents;
     const extent = findJsonValueEnd(text, at, true);
-    // Return malformed trailing text as if it were a schema, so that the schema parser reports the error.
+    // If the remaining text is not valid JSON, return all of it as one schema. The schema parser then reports the
+    // error.
     const end = typeof extent === 'object' ? extent.end : text.length;
     documents.push(text.slice(at, end));
     at = end;
@@ -49,7 +50,8 @@ function unwrapped(document: string): Unwrapped {
   } catch {
     return plain;
   }
-  // `jq .schema` prints the schema as a JSON string. A bare type name is also a string, but must keep its quotes.
+  // A JSON string is either a whole schema in quotes, as `jq .schema` prints it, or an Avro type name such as "long".
+  // Remove the quotes only from a whole schema.
   if (typeof value === 'string') return /[{[\s]/.test(value) ? { ...plain, schema: value } : plain;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return plain;
   const { schema, schemaType, references } = value as Readonly<Record<string, unknown>>;
@@ -58,7 +60,10 @@ function unwrapped(document: string): Unwrapped {
   return { schema, references: names, language: registryTypes[String(schemaType ?? 'AVRO')] ?? null };
 }
 
-/** Runs `compile`. If it throws InvalidSchema, adds the names of the references that may need to be pasted as well. */
+/**
+ * Runs `compile`. If it throws InvalidSchema, the error message is extended with the names of the referenced schemas,
+ * which the user may have forgotten to paste.
+ */
 export function withReferenceHint<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {
     return compile();

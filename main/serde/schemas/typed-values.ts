@@ -1,9 +1,13 @@
-// Decoded values that JSON has no type for. They are displayed and exported as strings, but filters compare them by
-// their type. A decoder returns them in `DecodeResult.value`, at any depth. Pure.
+// Classes for decoded values that have no JSON type, such as decimals and times. They are displayed and exported as
+// strings, but message filters compare them as numbers or times. Decoders can return them anywhere inside
+// `DecodeResult.value`. Pure.
 
 import { formatDecimal } from './decimals.ts';
 
-/** The largest scale that is accepted. A scale read from a record could otherwise produce billions of digits. */
+/**
+ * The largest decimal scale that is accepted. Without a limit, a corrupt scale in a record could produce billions of
+ * digits.
+ */
 const scaleMax = 20_000;
 
 abstract class TypedText {
@@ -24,7 +28,7 @@ abstract class TypedText {
 
 /** A decimal such as "19.90". Filters compare it as an exact number. */
 export class DecimalValue extends TypedText {
-  /** The value is unscaled / 10^scale. Returns null if the scale is implausible. */
+  /** Creates the decimal unscaled / 10^scale. Returns null unless the scale is an integer within ±`scaleMax`. */
   static of(unscaled: bigint, scale: number): DecimalValue | null {
     if (!Number.isInteger(scale) || Math.abs(scale) > scaleMax) return null;
     const decimal = scale < 0 ? { unscaled: unscaled * 10n ** BigInt(-scale), scale: 0 } : { unscaled, scale };
@@ -38,12 +42,12 @@ export class DecimalValue extends TypedText {
  */
 export class TimeValue extends TypedText {}
 
-/** A Protobuf duration such as "1.5s". Filters compare it by its length. */
+/** A Protobuf duration such as "1.5s". Message filters compare it as an amount of time. */
 export class DurationValue extends TypedText {}
 
 /**
- * A decoded message whose absent fields have default values, as in proto3. Only the fields that were written are
- * displayed, but filters also see the defaults.
+ * A decoded Protobuf message, together with the default values of its fields. The map holds only the fields that were
+ * written. Message filters use `defaults` for the others.
  */
 export class MembersWithDefaults extends Map<string, unknown> {
   readonly defaults: ReadonlyMap<string, unknown>;

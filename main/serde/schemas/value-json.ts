@@ -7,7 +7,7 @@ export type DecodedObject = Map<string, unknown>;
 
 export function printDecodedValue(value: unknown): string {
   if (typeof value === 'bigint') return value.toString();
-  // JSON cannot represent NaN or Infinity, and null would be a different value.
+  // Print NaN and Infinity as strings. JSON has no such numbers, and JSON.stringify would print null.
   if (typeof value === 'number' && !Number.isFinite(value)) return `"${value}"`;
   if (Object.is(value, -0)) return '-0';
   if (Array.isArray(value)) return `[${value.map(printDecodedValue).join(',')}]`;
@@ -20,14 +20,14 @@ export function printDecodedValue(value: unknown): string {
 }
 
 /**
- * The maximum number of default values added to one record. An empty nested message takes only two bytes, but can have
- * any number of fields with defaults.
+ * The maximum number of default values added to one record. Without a limit, a small record with many empty nested
+ * messages could expand to a huge text.
  */
 const defaultsMax = 2000;
 
 /**
- * Prints a value as JSON, including the omitted proto3 fields with their defaults. Returns undefined if no field was
- * omitted, and null if more than `defaultsMax` were.
+ * Prints a value as JSON, with default values in place of its omitted proto3 fields. Returns undefined if there are no
+ * defaults to add. Returns null if there are more than `defaultsMax`.
  */
 export function printWithProtoDefaults(value: unknown): string | null | undefined {
   let added = 0;

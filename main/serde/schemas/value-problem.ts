@@ -7,7 +7,7 @@ export type ValuePath = readonly (string | number)[];
 export class ValueProblem extends Error {
   override readonly name = 'ValueProblem';
   readonly path: ValuePath;
-  /** The message without the path. */
+  /** The error message without the path. */
   readonly reason: string;
 
   constructor(path: ValuePath, reason: string) {
@@ -26,7 +26,7 @@ export function formatValuePath(path: ValuePath): string {
   return text.join('').replace(/^\./, '');
 }
 
-/** Tracks a writer's current path within a value, for error messages. */
+/** Tracks the path of the field that an encoder is writing, for error messages. */
 export class PathTracker {
   #path: (string | number)[] = [];
 
@@ -41,8 +41,7 @@ export class PathTracker {
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
-    // The path is deliberately not popped in a `finally` block, so that after an exception it still points at the field
-    // that failed.
+    // If `write` throws, `part` stays on the path until `attempt` removes it.
     this.#path.pop();
     return result;
   }

@@ -18,7 +18,8 @@ const tabProblem = 'there is a tab in the indentation: YAML allows only spaces';
 
 /** Returns the documents that are not empty. For invalid YAML, throws the error that `toError` creates. */
 export function parseYamlDocuments(source: string, toError: (problems: readonly string[]) => Error): YamlDocument[] {
-  // The library throws plain errors for unresolved aliases, excessive aliases and deep nesting.
+  // Converts exceptions of the YAML library with `toError`. The library throws on unresolved aliases, too many aliases
+  // and deep nesting.
   const attempt = <Result>(read: () => Result): Result => {
     try {
       return read();
@@ -38,7 +39,8 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
       const { line } = lines.linePos(error.pos[0]);
       return `line ${line}: ${syntaxText(error, textLines.slice(line - 1, line + 1))}`;
     });
-  // A tab also causes misleading errors on the following lines.
+  // If a line is indented with a tab, report only the tab errors. A tab causes misleading errors on the following
+  // lines.
   const tabs = problems.filter((problem) => problem.endsWith(tabProblem));
   if (problems.length > 0) throw toError(tabs.length > 0 ? tabs : problems);
   return documents
@@ -70,7 +72,10 @@ function plainYaml(source: string): string {
   return /^\s*```/.test(text) ? text.replace(/```.*/, '').replace(/```\s*$/, '') : text;
 }
 
-/** Keeps numeric keys such as 007, and integers beyond the safe range such as 9223372036854775807, as strings. */
+/**
+ * Turns a YAML number back into its source text where a JavaScript number would change it. This applies to all numeric
+ * keys, such as 007, and to integers beyond 2^53−1.
+ */
 function keepDigits(document: Document): void {
   visit(document, {
     Scalar(role, node) {

@@ -1,4 +1,5 @@
-// Validates a YAML file against a schema. Each problem gives the line, the mistake and a fix. Pure.
+// Validates a YAML file against a valibot schema, and describes each problem with its line number in plain English.
+// Pure.
 
 import * as v from 'valibot';
 import { findClosestName } from '../../core/closest-name.ts';
@@ -14,7 +15,7 @@ export abstract class InvalidFileError extends Error {
   override readonly name = 'ClusterError';
   readonly problems: readonly string[];
   constructor(headline: string, found: readonly string[]) {
-    // One typo can produce the same syntax error several times.
+    // Remove duplicates, because one typo can produce the same syntax error several times.
     const problems = [...new Set(found)];
     const more = problems.length - problemsShownMax;
     const shown = more <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${more} more`];
@@ -25,14 +26,14 @@ export abstract class InvalidFileError extends Error {
 
 export type YamlFormat<Output> = {
   readonly schema: v.GenericSchema<unknown, Output>;
-  /** Names the file's content in errors, such as "a drill". */
+  /** A phrase for what the file contains, such as "a drill". It is used in error messages. */
   readonly subject: string;
   /** The maximum length of the file, which bounds parsing time. */
   readonly charactersMax: number;
   readonly toError: (problems: readonly string[]) => Error;
   /**
-   * Runs before schema validation, and returns structural problems for which the schema's own error messages would be
-   * misleading.
+   * An optional check that runs before schema validation. Use it for structural mistakes that would get a misleading
+   * error message from the schema.
    */
   readonly checkShape?: (value: unknown) => readonly { readonly path: YamlPath; readonly message: string }[];
 };
@@ -43,7 +44,10 @@ export type ParsedYamlFile<Output> = {
   readonly at: (path: YamlPath) => string;
 };
 
-/** Parses and validates a file with one document. Throws the format's error. */
+/**
+ * Parses and validates a file with one YAML document. If the file is invalid, throws the error that `format.toError`
+ * creates.
+ */
 export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>): ParsedYamlFile<Output> {
   const { schema, charactersMax, toError } = format;
   if (source.length > charactersMax) {
@@ -68,7 +72,10 @@ export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>
   return { file: parsed.output, at };
 }
 
-/** Finds the keys that valibot silently drops from a record to protect JavaScript's prototypes. */
+/**
+ * Finds the keys `__proto__`, `prototype` and `constructor`. They must be reported, because valibot would drop them
+ * silently.
+ */
 function findReservedKeys(value: unknown, path: YamlPath): YamlPath[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return [];
   return Object.entries(value).flatMap(([key, member]) =>

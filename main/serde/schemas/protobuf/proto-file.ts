@@ -39,7 +39,7 @@ export type EnumValue = { readonly name: string; readonly number: number; readon
 
 export type FieldDeclaration = {
   readonly label: 'optional' | 'required' | 'repeated' | null;
-  /** A scalar, a type name as written in the source, or `map<key, value>`. */
+  /** The field's type as written in the source: a scalar type, a message or enum name, or `map<key, value>`. */
   readonly type: string;
   readonly name: string;
   readonly number: number;
@@ -117,7 +117,7 @@ export function groupToField({ label, name, number }: GroupDeclaration): FieldDe
   return { label, type: name, name: name.toLowerCase(), number, options: [] };
 }
 
-/** Returns the nested message types that a message's groups define. */
+/** Returns the nested message types that a message declares as proto2 groups. */
 export function groupsToMessages({ groups, oneofs }: MessageDeclaration): readonly MessageDeclaration[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
     kind: 'message',

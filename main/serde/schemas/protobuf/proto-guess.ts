@@ -15,7 +15,10 @@ export function readWithoutSchema(bytes: Uint8Array, from: number): unknown {
   return readFields(new ByteReader(bytes, from), 0);
 }
 
-/** Reads up to the end tag of `group`, or to the end of the input if `group` is null. */
+/**
+ * Reads fields up to the end of the input. Inside a proto2 group, `group` is the group's field number, and reading
+ * stops at its end tag.
+ */
 function readFields(reader: ByteReader, depth: number, group: number | null = null): DecodedObject {
   const result: DecodedObject = new Map();
   while (group !== null || reader.left > 0) {

@@ -18,7 +18,7 @@ export type NamedType = {
   /** The name without the package. */
   readonly localName: string;
   readonly kind: 'message' | 'enum';
-  /** Null for a well-known type whose definition is not loaded. */
+  /** The type's declaration. Null for a well-known type that is known only by name. */
   readonly type: ProtoType | null;
   /** Whether the type is defined in another file. */
   readonly isForeign: boolean;
@@ -44,7 +44,10 @@ export class ProtoNameResolver {
     this.#add(file.types, this.packageName, '', false);
   }
 
-  /** Searches outwards from a scope (`package.Message`), as protoc does. Returns null if the name is not found. */
+  /**
+   * Resolves a type name as protoc does: first in `scope` (such as `package.Message`), then in each enclosing scope.
+   * Returns null if the name is not found.
+   */
   find(name: string, scope: string): NamedType | null {
     if (name.startsWith('.')) return this.#get(name.slice(1));
     for (
@@ -64,7 +67,10 @@ export class ProtoNameResolver {
     throw new InvalidSchema(`there is no type "${name}" in this schema or its references`);
   }
 
-  /** Recognizes both `map<K, V>` and a map entry message, which is how descriptors represent maps. */
+  /**
+   * Returns the key and value types of a map field, or null if `type` is not a map. A map is either `map<K, V>` or, in
+   * a compiled descriptor, a generated entry message.
+   */
   mapType(type: string, scope: string): MapType | null {
     if (scalarTypes.has(type)) return null;
     const found = parseMapType(type) ?? this.find(type, scope)?.type ?? null;

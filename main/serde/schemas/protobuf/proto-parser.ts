@@ -29,7 +29,7 @@ export function parseProtoFiles(text: string): readonly ProtoFile[] {
   return new ProtoParser(text).files();
 }
 
-/** Deeper than any real schema. Without a limit, the parser could overflow the stack. */
+/** The nesting limit, which prevents a stack overflow in the parser. No real schema is nested this deeply. */
 const depthMax = 100;
 const labels: readonly string[] = ['optional', 'required', 'repeated'];
 
@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Reject editions when a schema is registered, as Confluent's registry does. Editions are accepted for
-          // decoding and encoding messages.
+          // `isOneOfMany` is false only when the schema registry parses a file. Like Confluent's registry, it rejects
+          // editions. Schemas for decoding and encoding messages may use them.
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();
@@ -118,7 +118,10 @@ class ProtoParser {
     return { syntax, packageName, imports, publicImports, options, types, extensions, services };
   }
 
-  /** Skips the `export` or `local` that edition 2024 allows before a type. It does not affect the encoding. */
+  /**
+   * Skips the keyword `export` or `local`, which edition 2024 allows before a type. The keyword does not affect the
+   * encoding.
+   */
   #withoutVisibility(word: string): string {
     const isModifier = ['export', 'local'].includes(word) && ['message', 'enum'].includes(this.#tokens.peek());
     return isModifier ? this.#tokens.next() : word;
@@ -391,7 +394,7 @@ class ProtoParser {
       tokens.takes(':');
       const value = this.#value();
       const before = fields.get(key);
-      // A repeated key becomes a list.
+      // If a key occurs several times, collect its values in a list.
       fields.set(key, before === undefined ? value : { kind: 'list', items: [...itemsOf(before), ...itemsOf(value)] });
       if (!tokens.takes(',')) tokens.takes(';');
     }
@@ -414,7 +417,10 @@ function itemsOf(value: OptionValue): readonly OptionValue[] {
   return value.kind === 'list' ? value.items : [value];
 }
 
-/** Moves `default` and `json_name` after a field's other options, which is where they are printed. */
+/**
+ * Moves the options `default` and `json_name` to the end of a field's options, because a formatted schema lists them
+ * last.
+ */
 export function movePseudoOptionsLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
   const isSpecial = ({ name }: ProtoOption) => name === 'default' || name === 'json_name';
   const special = options.filter(isSpecial).toSorted((a, b) => (a.name < b.name ? -1 : 1));

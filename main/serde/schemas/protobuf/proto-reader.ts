@@ -90,8 +90,8 @@ export class ProtoReader {
   }
 
   /**
-   * Accepts group encoding for any message field, because the compiled descriptors that Python clients register do not
-   * distinguish groups from messages.
+   * Decodes one value of a field. Any message field may be encoded as a group, because the schemas that Python clients
+   * register do not distinguish groups from messages.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number): unknown {
     if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number);
@@ -104,7 +104,7 @@ export class ProtoReader {
     const entry = new ByteReader(readLengthDelimited(reader));
     entry.path.push(...reader.path);
     const keyType: ValueType = { kind: 'scalar', name: mapKey };
-    // A missing key or value has its type's default.
+    // A map entry may omit its key or its value, which then has the default of its type.
     let key = this.#defaultOf(keyType);
     let value = this.#defaultOf(type);
     while (entry.left > 0) {
@@ -135,8 +135,8 @@ export class ProtoReader {
   }
 
   /**
-   * Returns the default values of a message's fields, which apply when a field is absent. A field that tracks presence
-   * has no default.
+   * Returns the default value of each field of a message type. Singular fields that track presence are left out,
+   * because for them absence means "not set".
    */
   #defaultsOf(type: MessageType): DecodedObject {
     const known = this.#defaults.get(type);
@@ -157,13 +157,16 @@ export class ProtoReader {
     return scalarDefault(type.name);
   }
 
-  /** Converts well-known messages to their JSON representation. */
+  /**
+   * Converts a well-known message, such as a Timestamp or Struct, to its special JSON form. Other messages are returned
+   * unchanged.
+   */
   #plain(name: string, fields: DecodedObject): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
     const integerField = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => integerField('seconds') * 1_000_000_000n + integerField('nanos');
     const wrapped = scalarOfWrapperType(name);
-    // A wrapper of a default value is an empty message, which means false, 0 or "".
+    // A wrapper such as Int32Value omits its `value` field when the value is the default: false, 0 or "".
     if (wrapped !== null) return fields.get('value') ?? scalarDefault(wrapped);
     switch (name) {
       case 'google.protobuf.Timestamp': {
@@ -187,7 +190,10 @@ export class ProtoReader {
     }
   }
 
-  /** Unpacks the embedded message if the schema defines its type. */
+  /**
+   * Decodes the message inside a `google.protobuf.Any`. Returns the raw fields if its type is unknown or its bytes do
+   * not match.
+   */
   #any(fields: DecodedObject): unknown {
     const url = String(fields.get('type_url') ?? '');
     const type = this.#types.known(url.slice(url.lastIndexOf('/') + 1));

@@ -44,7 +44,10 @@ export class ProtoTokens {
     return this.restOfName(this.next());
   }
 
-  /** Completes a name whose first token has been read. Whitespace and comments may surround its dots. */
+  /**
+   * Reads the rest of a dotted name that starts with the token `first`. The name can span several tokens, because
+   * whitespace and comments may surround the dots.
+   */
   restOfName(first: string): string {
     let name = first;
     while (name.endsWith('.') ? /^[A-Za-z_]/.test(this.peek()) : /^\.(?:$|[A-Za-z_])/.test(this.peek())) {

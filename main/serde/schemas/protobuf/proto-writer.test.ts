@@ -86,7 +86,7 @@ test.each([
   ],
   ['map<string, N> m = 1;', '{"m":{"x y":{"n":"a"}}}', 'm["x y"].n: a whole number is needed, not "a"'],
   ['E e = 1;', '{"e":"B"}', 'e: one of Z, A is needed, not "B"'],
-])('%s rejects %s: %s', (fields, json, message) => {
+])('a message with the fields %s rejects the value %s with the error: %s', (fields, json, message) => {
   const text = `${head} message M { ${fields} message N { int32 n = 1; } enum E { Z = 0; A = 1; } }`;
   expect(() => write(text, json)).toThrow(message);
 });
@@ -98,7 +98,7 @@ test('converts FieldMask paths from JSON names to field names', () => {
   );
 });
 
-test('proto2 enforces required fields and writes default values', () => {
+test('in proto2, rejects a missing required field and writes fields that are set to their default', () => {
   const text = 'message M { required int32 n = 1; optional bool b = 2; repeated int32 r = 3; }';
   expect(() => write(text, '{}')).toThrow('n: this field is required');
   expect(Buffer.from(write(text, '{"n":0,"b":false,"r":[1]}')).toString('hex')).toBe('080010001801');
@@ -115,7 +115,7 @@ test('round-trips proto2 groups between start and end tags', () => {
   expect(readBack(text, json)).toBe(json);
 });
 
-test('shows an unknown group by number and rejects a truncated one', () => {
+test('decodes an unknown proto2 group by field number, and rejects a group without its end tag', () => {
   const types = new MessageTypes('message M { optional int32 n = 1; }');
   const read = (hex: string) =>
     printDecodedValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
@@ -124,7 +124,7 @@ test('shows an unknown group by number and rejects a truncated one', () => {
   expect(() => read('1b080524')).toThrow('wire type 4');
 });
 
-test('does not mistake an unused import for the main file', () => {
+test('with isMainFirst, uses the first file as the main file even if a later file is unused', () => {
   const other = 'syntax = "proto3"; package b; message Unused { string s = 1; }';
   const types = new MessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
     isMainFirst: true,
@@ -135,7 +135,7 @@ test('does not mistake an unused import for the main file', () => {
   expect(types.messageIndexesOf('b.Unused')).toBeNull();
 });
 
-test('does not list map entry types, which still count in message indexes', () => {
+test('omits map entry types from the message names but counts them in message indexes', () => {
   const entry = 'message MEntry { option map_entry = true; string key = 1; int32 value = 2; }';
   const types = new MessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
   expect(types.names).toEqual(['a.Acct', 'a.Acct.In']);

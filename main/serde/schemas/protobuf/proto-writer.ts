@@ -1,5 +1,5 @@
-// Encodes JSON as Protobuf. Accepts the canonical JSON mapping as well as the reader's output (original field names,
-// bytes as hex). Fields are written in ascending order of number. Pure.
+// Encodes JSON as Protobuf. Accepts Protobuf's canonical JSON mapping, and also the form that the decoder displays
+// (original field names, bytes as hex). Fields are written in field number order. Pure.
 
 import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
@@ -65,8 +65,8 @@ class ProtoWriter {
         if (one !== undefined) this.#field(out, field, one.value);
         else if (field.isRequired) this.#tracker.fail('this field is required');
       };
-      // Keep the internal fields of a well-known type out of error paths, since the user wrote a single value such as
-      // "1.5s", not those fields.
+      // For a well-known type, leave the field name out of the error path. The user wrote a single value such as
+      // "1.5s", and never saw the fields `seconds` and `nanos`.
       if (wellKnown === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }
@@ -77,7 +77,10 @@ class ProtoWriter {
     return this.#tracker.fail(`${wanted} is needed, not ${formatValuePreview(value)}`);
   }
 
-  /** Matches members to fields by original or JSON name. Null means unset, except for Value and NullValue fields. */
+  /**
+   * Maps each member of a JSON object to the field with that name or JSON name. A null member leaves its field unset,
+   * except in fields of type Value or NullValue.
+   */
   #given(
     type: MessageType,
     value: JsonObject,
@@ -185,7 +188,10 @@ class ProtoWriter {
     }
   }
 
-  /** The JSON mapping quotes 64-bit integers. Both forms are accepted for every integer type. */
+  /**
+   * Parses an integer and checks that it fits the type `name`. It may be in quotes, because Protobuf's JSON mapping
+   * quotes 64-bit integers.
+   */
   #integer(name: ScalarName, value: Json): bigint {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const integer = parseInteger(text) ?? this.#fail('a whole number', value);
@@ -211,7 +217,8 @@ class ProtoWriter {
   }
 
   /**
-   * Expands the JSON representation of a well-known type into its fields. Returns null if the value needs no expansion.
+   * Converts the short JSON form of a well-known type to its fields. For example, the Duration "1.5s" becomes seconds
+   * and nanos. Returns null if the value is not in such a form.
    */
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
     const connect = connectTypeOfMessage(type);
@@ -265,7 +272,7 @@ class ProtoWriter {
   }
 }
 
-/** Converts JSON paths to field names: "user.displayName" becomes user.display_name. */
+/** Converts a FieldMask from its JSON form to a list of paths: "user.displayName" becomes user.display_name. */
 function pathsOf(mask: string): readonly string[] {
   const paths = mask.split(',').filter((path) => path !== '');
   return paths.map((path) => path.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
@@ -276,7 +283,7 @@ function takesNull({ type }: MessageField): boolean {
   return name === 'google.protobuf.Value' || name === 'google.protobuf.NullValue';
 }
 
-/** Map keys are always strings in JSON, so boolean keys need converting. */
+/** Converts the map keys "true" and "false" to booleans if the key type is bool. JSON keys are always strings. */
 function keyOf(type: ScalarName, key: string): Json {
   return type === 'bool' && (key === 'true' || key === 'false') ? key === 'true' : key;
 }
@@ -289,7 +296,10 @@ function valueField(value: Json): string {
   return isArray(value) ? 'list_value' : 'struct_value';
 }
 
-/** For a Timestamp (`isMoment`), nanos is never negative. For a Duration, seconds and nanos have the same sign. */
+/**
+ * Splits nanoseconds into the fields `seconds` and `nanos`. In a Timestamp (`isMoment`), nanos is never negative. In a
+ * Duration, both fields have the same sign.
+ */
 function secondsAndNanos(nanoseconds: bigint, isMoment = false): JsonObject {
   const rest = nanoseconds % perSecond;
   const nanos = isMoment && rest < 0n ? rest + perSecond : rest;

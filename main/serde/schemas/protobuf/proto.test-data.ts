@@ -1,4 +1,5 @@
-// Random .proto files covering all field types, with values in the reader's JSON form, for round-trip tests.
+// Generates random proto3 files and matching JSON values for round-trip tests. The values are in the form that the
+// Protobuf decoder prints.
 
 import { encodeHex } from '../../../core/bytes.ts';
 

@@ -1,4 +1,4 @@
-// The names of the types that are built into every registry. Pure.
+// The names of the well-known Protobuf types, which a schema can import without a registry reference. Pure.
 
 const named = (packageName: string, names: string): readonly string[] =>
   names.split(/\s+/).map((name) => `${packageName}.${name}`);
