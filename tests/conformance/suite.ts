@@ -53,7 +53,6 @@ export function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
   );
 }
 
-/** Formats a value for a failure message. */
 export function formatJsonForFailure(value: Json | undefined, charactersMax = 400): string {
   const text =
     JSON.stringify(value, (_name, part: unknown) => (typeof part === 'bigint' ? `${part}n` : part)) ?? 'nothing';

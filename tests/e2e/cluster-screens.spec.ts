@@ -7,7 +7,7 @@ import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ShareMember } from '../support/share-member.ts';
 
-/** All tests share one cluster, since each covers a different screen. */
+/** All tests share one cluster, and run one after another. */
 const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
@@ -38,7 +38,7 @@ async function go(page: Page, screen: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
 }
 
-test('refuses an offset reset while the group has members, and resets offsets and deletes the group once it is empty', async ({
+test('an offset reset is refused while the group has members, and an empty group can be reset and deleted', async ({
   app,
   cluster,
 }) => {

@@ -34,7 +34,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('connects to a production cluster, and requires confirmation for destructive changes or refuses them when read-only', async ({
+test('a production connection asks before deleting a topic, and a read-only connection refuses to', async ({
   url,
   theirs,
   page,

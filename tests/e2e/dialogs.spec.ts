@@ -127,7 +127,7 @@ test('the partition page shows which records an unclean election may lose, befor
   expect(seen.sent).toBe(0);
 });
 
-test('the offline filter includes internal topics @extended', async ({ page, open, server }) => {
+test('the topic list’s “offline” filter includes internal topics @extended', async ({ page, open, server }) => {
   for (const brokerId of [1, 2, 3]) await server.cluster.request('broker.kill', { brokerId });
   await open('#/topics?show=offline');
   await expect(

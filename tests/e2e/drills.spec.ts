@@ -133,7 +133,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const report = readFileSync(await (await download).path(), 'utf8');
   expect(report).toContain('acks=1 and acks=all, side by side');
   expect(report).not.toMatch(/(src|href)="/);
-  // The downloaded report must be able to replay the run by itself, without the app.
+  // The downloaded report must replay the run by itself: without the app, and under its own content security policy.
   const reader = await page.context().newPage();
   await reader.setContent(report);
   await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');

@@ -38,7 +38,9 @@ test('lists a network fault added from a broker’s menu until it is healed, and
   await server.close();
 });
 
-test('the network matrix previews the effect of a preset and heals a single link by keyboard', async ({ page }) => {
+test('the Network panel previews the effect of a fault preset, and heals a single link by keyboard', async ({
+  page,
+}) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
   const clusterPage = new ClusterPage(page);
   await clusterPage.open(server.url);

@@ -1,5 +1,5 @@
-// Imports a large file into a real cluster through the import dialog, stopping and continuing once. Set
-// IMPORT_LINES=1000000 to print timings, and add IMPORT_LINE_BYTES=1000 for a file of one gigabyte.
+// Tests the import dialog on a real cluster. For the large-file test, set IMPORT_LINES=1000000 to print timings, and
+// add IMPORT_LINE_BYTES=1000 for a file of one gigabyte.
 
 import { createWriteStream, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

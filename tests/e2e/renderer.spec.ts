@@ -257,7 +257,7 @@ test('the screen’s actions stay reachable in a narrow window @extended', async
   await expect(clusterPage.dialog()).toBeVisible();
 });
 
-test('a paused view holds back updates and catches up when resumed', async ({ start, clusterPage }) => {
+test('pausing the UI holds back cluster updates, and resuming applies them', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   await clusterPage.page.keyboard.press('Space');

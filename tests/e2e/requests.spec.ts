@@ -156,8 +156,8 @@ test('holding back a Produce request explains the effect on the producer, and th
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
   await expect(held).toContainText('The producer waits for request.timeout.ms');
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  // Check the accessibility of this region only. A held request is released automatically after 30 s, and checking the
-  // whole page can take that long.
+  // Check the accessibility of this region only. A hold expires after 30 s, and checking the whole page can take that
+  // long.
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
   // After the release, the panel stays open, shows the request's outcome and takes the keyboard focus.
@@ -195,8 +195,8 @@ test('the Requests screen compares how two clients react to the same fault @exte
   await comparison.getByRole('combobox', { name: 'since' }).selectOption({ index: 0 });
   for (const name of ['parcel-service', 'invoice-service']) {
     const steps = comparison.getByRole('list', { name: new RegExp(`^Steps of ${name}`) }).getByRole('listitem');
-    // The killed broker cannot record requests. The list therefore shows only the client's metadata refresh and its
-    // successful Produce to the new leader.
+    // The killed broker cannot record the failed requests. The list shows the client's metadata refresh, and ends with
+    // a successful Produce to the new leader.
     await expect(steps.filter({ hasText: 'Metadata' }).first()).toBeVisible();
     await expect(steps.last()).toContainText(/Produce to broker \d.*ok/);
   }

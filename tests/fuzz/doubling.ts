@@ -23,7 +23,6 @@ const growthMax = 3.2;
 
 type List = { readonly api: Api; readonly path: readonly string[] };
 
-/** APIs whose requests are left out of this test. */
 const excludedApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,

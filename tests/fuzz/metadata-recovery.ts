@@ -110,8 +110,8 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
     if (committed.get(offset) === record) continue;
     throw new FuzzFinding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
-  // Every committed record must have been replayed. Skip offset `end - 1`, which holds the leader-change record that
-  // the node wrote when it restarted.
+  // The replay must have no gaps. Skip offset `end - 1`, which holds the leader-change record that the node wrote when
+  // it restarted.
   for (const [offset, record] of committed) {
     if (offset < end - 1 && !listener.records.has(offset)) {
       throw new FuzzFinding(`${record} at offset ${offset} is missing below ${end}`);

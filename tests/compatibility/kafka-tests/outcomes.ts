@@ -21,7 +21,7 @@ export type KafkaTestOutcome = {
    * The status of the test. Besides `passed` and `failed`, it can be:
    * - `differs`: the test fails for a known reason.
    * - `inside`: the test was skipped because it needs Kafka's internal classes.
-   * - `repeated`: the test was skipped because it already ran with a cluster type that Highwater treats the same.
+   * - `repeated`: this run was skipped, because the same test also runs on combined broker-controller nodes.
    */
   readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;

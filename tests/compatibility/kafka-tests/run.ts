@@ -70,8 +70,8 @@ async function main(): Promise<number> {
       .flatMap((group) => group.classes)
       .filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
-      // `classes` holds replacements for some of Kafka's test classes, which start Highwater brokers. To test Kafka
-      // itself, put the replacements last on the class path, so that Kafka's own classes win.
+      // `classes` replaces some of Kafka's test classes with versions that start Highwater brokers. To test Kafka
+      // itself, put `classes` last on the class path, so that Kafka's own versions win.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runKafkaTestClass(name, classPath, values.tests);
       outcomes.push(...found);

@@ -107,7 +107,6 @@ export type JavaOptions = {
   readonly stdin?: string;
   readonly timeoutMs?: number;
   readonly cwd?: string;
-  /** Additional JVM flags. */
   readonly flags?: readonly string[];
 };
 

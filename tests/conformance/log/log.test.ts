@@ -48,7 +48,7 @@ describe.each([
       count: 210,
       fact: 'opens and reads the data directories of a real Kafka cluster',
     },
-  ])('$fact', ({ suite, count }) => {
+  ])('$fact ($count test vectors)', ({ suite, count }) => {
     const { passed, failures } = outcome(suite);
     expect(failures).toEqual([]);
     expect(passed).toBe(count);

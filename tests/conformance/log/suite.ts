@@ -195,8 +195,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // Pass the guard only for sequence 0. The vector generator reused the guard of the first batch, and Kafka accepts
-      // a guard only once. The later batches therefore had no valid guard.
+      // Pass the transaction verification guard only for sequence 0, as the program that generated the test vectors did
+      // in effect. It reused one guard for all batches, and Kafka accepts a guard only once.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

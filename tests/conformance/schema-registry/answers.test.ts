@@ -106,7 +106,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
   expect((await listed('')).filter((subject) => subject.startsWith(':'))).toEqual([]);
 });
 
-test('replaying the records written by Confluent’s registry yields the same state as Highwater’s registry has', () => {
+test('replaying the records that Confluent’s registry wrote yields the same state as handling the requests', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of restCases.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({

@@ -72,7 +72,7 @@ for (const [kind, prefix] of [
   ['local', '#/'],
   ['external', '#/@remote/'],
 ] as const) {
-  test.describe(`${kind} cluster`, () => {
+  test.describe(`the whole app on the ${kind} cluster`, () => {
     const open = async (page: Page, journey: JourneyCluster, address: string) => {
       await page.goto(`${journey.url}${prefix}${address}`);
       await expectLoaded(page);
@@ -244,7 +244,7 @@ for (const [kind, prefix] of [
       await expect(page.getByText('could not be decoded')).toBeHidden();
     });
 
-    test('a new browser session restores the latest-value-per-key view and a chosen field column', async ({
+    test('a new browser session restores the “Per key” message view and its custom column', async ({
       page,
       browser,
       journey,
@@ -307,7 +307,10 @@ for (const [kind, prefix] of [
       await page.getByRole('button', { name: 'Cancel' }).click();
     });
 
-    test('records of both schema versions are decoded', async ({ page, journey }) => {
+    test('the message list decodes Avro records written with either of two schema versions', async ({
+      page,
+      journey,
+    }) => {
       for (const customer of [customerRecords[29], customerRecords[55]]) {
         await open(page, journey, `messages/customers?text=${customer?.name}`);
         await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();

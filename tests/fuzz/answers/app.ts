@@ -134,7 +134,8 @@ const words: KnownFieldValues = {
 class CorruptingCluster {
   readonly #random: Random;
   /**
-   * While this is true, no bytes are corrupted and the discovery responses are correct, so that the client can connect.
+   * While this is true, no bytes are corrupted, and ApiVersions, Metadata and FindCoordinator are answered correctly.
+   * That lets the client connect.
    */
   isHealthy = true;
   answers = 0;
@@ -285,7 +286,8 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Connect before the corruption starts. The responses to requests other than discovery already have random values.
+  // Connect before the corruption starts. The call can still fail, because most APIs already respond with random
+  // values.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

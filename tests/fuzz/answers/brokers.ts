@@ -59,7 +59,8 @@ async function run(random: Random): Promise<number> {
       await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
       const writer = cluster.writer('topic-0', 3);
       writer.start();
-      // Run a transactional copier throughout, to generate traffic between coordinators and leaders.
+      // Copy records between two topics in transactions throughout, to generate traffic between coordinators and
+      // leaders.
       const copies = { input: 'topic-0', inputCount: Infinity, output: 'topic-1', outputPartitions: 3 };
       void cluster.copier({ transactionalId: 'ledger', version: 2, ...copies }).run();
       for (let round = 0; round < rounds; round++) {

@@ -1,4 +1,4 @@
-// Scenarios for DescribeConfigs on every resource type, AlterConfigs, IncrementalAlterConfigs and ListConfigResources.
+// Scenarios for DescribeConfigs, AlterConfigs, IncrementalAlterConfigs and ListConfigResources.
 
 import { alterConfigsApi } from '../../../../main/wire/protocol/messages/alter-configs.ts';
 import { describeConfigsApi } from '../../../../main/wire/protocol/messages/describe-configs.ts';

@@ -86,7 +86,7 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
     const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
-  // Number the placeholders of the topic ids by topic name, so that both clusters number them alike.
+  // Assign the topic ids their placeholders in topic name order, so that both clusters get the same placeholders.
   const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.registerId(id);

@@ -1,4 +1,4 @@
-// Scenarios for Metadata, CreateTopics with all its validation messages, DeleteTopics, CreatePartitions and
+// Scenarios for Metadata, CreateTopics and its validation errors, DeleteTopics, CreatePartitions and
 // DescribeTopicPartitions.
 
 import { createPartitionsApi } from '../../../../main/wire/protocol/messages/create-partitions.ts';

@@ -250,8 +250,8 @@ class Group {
         if (joined?.errorCode !== 0) return `${member.name}: not asked`;
         const { memberId, generationId, groupInstanceId } = member;
         const leads = joined.leader === memberId && !joined.skipAssignment;
-        // The leader uses each member's name as that member's assignment, so the result does not depend on the order of
-        // the members.
+        // The leader sends each member an assignment that just contains that member's name. The result then does not
+        // depend on the order of the members.
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];

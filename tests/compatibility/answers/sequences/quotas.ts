@@ -59,7 +59,7 @@ export const quotaSequence = defineSequence('Quotas', async (walk) => {
     });
     await pause(100);
   };
-  /** Each request uses a new connection, because the broker mutes a throttled one for a while. */
+  /** Each request uses a new connection, because the broker stops reading from a throttled connection for a while. */
   const write = async (): Promise<void> => {
     const topicData = [{ name: mark, partitionData: [{ index: 0, records: buildSmallBatch({}, 1, valueBytes) }] }];
     const step = walk.stepName('written');

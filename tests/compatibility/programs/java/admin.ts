@@ -1,4 +1,4 @@
-// Runs more than 80 calls of Kafka's Java Admin client (clients/java/AdminWalk.java) and checks each result or error.
+// Runs at least 80 calls of Kafka's Java Admin client (clients/java/AdminWalk.java) and checks each result or error.
 
 import { runJava } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';

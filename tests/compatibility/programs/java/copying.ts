@@ -1,5 +1,5 @@
-// Two copies of a Java program (clients/java/Copier.java) copy records exactly once. Meanwhile each broker is killed in
-// turn, so every leader and coordinator fails over. One copy of the program is killed too. No record may be missing or
+// Two instances of a Java program (clients/java/Copier.java) copy records exactly once. Meanwhile each broker is killed
+// in turn, so every leader and coordinator fails over. One of the instances is killed too. No record may be missing or
 // duplicated.
 
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';

@@ -126,7 +126,8 @@ class Movers {
       Promise.resolve(members.every(({ records }, index) => records.length > (before[index] ?? 0) + 10) || null),
     );
     const { groups } = await this.#admin.describeGroups([group]);
-    // The classic DescribeGroups API reports a KIP-848 group as Dead.
+    // kafkajs uses the classic DescribeGroups API, which reports a KIP-848 group as Dead. That reveals the group's
+    // type.
     this.steps.push(`${change}: ${groups[0]?.state === 'Dead' ? 'consumer' : 'classic'}`);
   }
 

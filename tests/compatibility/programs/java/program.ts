@@ -1,4 +1,4 @@
-// Java client tests beyond the matrix: the Admin API, share consumers, a killed Streams application, group protocol
+// Tests with Kafka's Java clients: the Admin API, share consumers, a killed Streams application, group protocol
 // migration, and exactly-once copying while brokers are killed.
 
 import { compileJavaClients, ensureKafkaJars, requireJava } from '../jvm.ts';
