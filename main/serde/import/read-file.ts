@@ -1,5 +1,5 @@
-// Detects the format of an import file and streams its rows. If a later byte contradicts the detected encoding, the
-// first pass corrects it before any record is written.
+// Detects the format of an import file and streams its rows. The encoding is guessed from the start of the file. If a
+// later byte contradicts the guess, `scanFile` (import-job.ts) corrects it before any record is written.
 
 import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
 import type { FileContainerFlags } from './file-contents.ts';
@@ -14,7 +14,9 @@ export type ImportSource = { readonly blob: Blob; readonly fileName: string | nu
 
 export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: FileContainerFlags };
 
-/** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
+/**
+ * The sample sizes to try, in order, until the sample contains a complete row. The first size is nearly always enough.
+ */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
 /** Detects a file's encoding, format and columns from its beginning. Throws UnreadableFile. */
@@ -59,7 +61,10 @@ export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGene
   return splitRows(decodeFile(blob, view.encoding), view, () => view.encoding === 'utf-8-damaged');
 }
 
-/** Splits decoded text into rows. While `isDamaged` is true, a row with a replacement character is invalid. */
+/**
+ * Splits decoded text into rows. While `isDamaged` returns true, a row that contains the replacement character U+FFFD
+ * is marked as invalid.
+ */
 export async function* splitRows(
   chunks: AsyncIterable<TextChunk>,
   view: FileAnalysis,
@@ -68,8 +73,8 @@ export async function* splitRows(
   const reader = createRowReader(view.form, view.layout);
   let unendedCharacters = 0;
   for await (const { text, readBytes, isLast } of chunks) {
-    // Limit the line length: readers buffer an incomplete line, which a small compressed file could make arbitrarily
-    // long. Multi-line JSON is exempt, because its reader does not split by line.
+    // Limit the line length, because readers buffer an incomplete line and a small compressed file can expand to a huge
+    // one. Multi-line JSON is exempt, because its reader limits the length of each value instead.
     unendedCharacters = text.includes(view.layout.lineEnd) ? 0 : unendedCharacters + text.length;
     if (unendedCharacters > rowCharactersMax && (view.form.kind !== 'json' || view.form.byLine)) {
       throw new UnreadableFile(

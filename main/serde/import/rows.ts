@@ -1,12 +1,15 @@
-// Rows are the units of an import file before they are mapped to records: one per line, JSON value or table row.
-// Readers consume text in chunks and buffer only the incomplete row. Pure.
+// Splits an import file into rows, which are later mapped to records. A row is one line, one JSON value or one table
+// row. Readers consume text in chunks and buffer only the last, incomplete row. Pure.
 
 export type ImportRow = {
   /** The one-based line on which the row starts. */
   readonly line: number;
   /** The row's source text. */
   readonly text: string;
-  /** Cells by column name. For JSON, the source text of each member. In a table, null is an empty unquoted cell. */
+  /**
+   * The cells by column name. For a JSON object, each cell is the source text of a member. In a table, an empty
+   * unquoted cell is null.
+   */
   readonly cells: ReadonlyMap<string, string | null>;
   /** Why the row is invalid, or null. */
   readonly problem: string | null;
@@ -25,7 +28,7 @@ export const rowCharactersMax = 64 * 1024 * 1024;
 
 export const noCells: ReadonlyMap<string, string | null> = new Map();
 
-/** The character that ends a line. It is CR, as in classic Mac OS, only if the text contains no LF. */
+/** The character that ends a line: normally LF, or CR for a file from classic Mac OS. */
 export type LineEnd = '\n' | '\r';
 export function detectLineEnd(beginning: string): LineEnd {
   // Ignore quoted cells, which can contain different line endings.
@@ -46,8 +49,8 @@ export class LineReader implements RowReader {
   }
 
   take(piece: string, isLast: boolean): readonly ImportRow[] {
-    // Only buffer a chunk that contains no line ending. Splitting a long line again for each chunk would take quadratic
-    // time.
+    // If the chunk contains no line ending, just buffer it. Splitting a long line again for each chunk would take
+    // quadratic time.
     if (!isLast && !piece.includes(this.#lineEnd)) {
       this.#rest += piece;
       return [];

@@ -27,7 +27,7 @@ export class TableLineReader {
     this.#isSpaced = isSpaced;
   }
 
-  /** Skips blank lines. */
+  /** Returns the lines that this chunk completes, without the blank ones. */
   take(piece: string, isLast: boolean): readonly TableLine[] {
     this.#text += piece;
     const found: TableLine[] = [];
@@ -69,8 +69,9 @@ export class TableLineReader {
   }
 
   /**
-   * Parses a row that contains quotes and may span lines. `end` is the position of its final line ending, or the end of
-   * the text.
+   * Parses a row that contains quotes and may span lines. The returned `end` is the position of the row's line ending,
+   * or the end of the text. Returns `open` if the text ends inside the row, and `broken` if other text follows a
+   * closing quote.
    */
   #quotedLine(from: number, isLast: boolean): { cells: (string | null)[]; end: number } | 'open' | 'broken' {
     const text = this.#text;
@@ -78,7 +79,7 @@ export class TableLineReader {
     let lineEnd = -1;
     for (let at = from; ;) {
       let end = at;
-      // Some programs write a space after each separator.
+      // Skip spaces before an opening quote, because some programs write a space after each separator.
       while (text[end] === ' ') end += 1;
       if (text[end] === '"') {
         const quote = end;
@@ -107,14 +108,19 @@ function findCharacter(text: string, character: string, from: number): number {
   return at < 0 ? text.length : at;
 }
 
-/** A doubled quote is an escaped quote and does not close the cell. */
+/**
+ * Returns the position of a cell's closing quote, or -1 if there is none. Doubled quotes are escapes and are skipped.
+ */
 function closingQuote(text: string, open: number): number {
   let at = text.indexOf('"', open + 1);
   while (at >= 0 && text[at + 1] === '"') at = text.indexOf('"', at + 2);
   return at;
 }
 
-/** Trims column names, and numbers those that are missing or duplicated. */
+/**
+ * Trims column names. A missing name becomes `column N`, and a duplicate gets ` (N)` appended, where N is the column's
+ * position.
+ */
 export function normalizeColumnNames(head: readonly (string | null)[]): readonly string[] {
   const names: string[] = [];
   for (const [index, cell] of head.entries()) {
@@ -165,8 +171,8 @@ export class TableRowReader implements RowReader {
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;
     const count = extra > 0 ? columns.length + extra : cells.length;
-    // A row with too few cells is valid and lacks its last columns. A line with a single cell is invalid, because it is
-    // usually a note or the end of a pasted block.
+    // A row with extra cells is invalid, but one that lacks its last cells is valid. The exception is a line with a
+    // single cell, which is usually a note or the closing fence of a pasted Markdown block.
     const isOther = extra > 0 || (cells.length === 1 && columns.length > 1);
     const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;

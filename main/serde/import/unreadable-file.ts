@@ -2,7 +2,7 @@
 
 import { detectUtf16 } from '../file-text.ts';
 
-/** Thrown when no record of a file may be imported. The message is shown to the user. */
+/** Thrown when a whole file must be rejected, as opposed to a single row. The message is shown to the user. */
 export class UnreadableFile extends Error {
   override readonly name = 'UnreadableFile';
 }
@@ -15,11 +15,14 @@ const decompress = 'Decompress it first; only gzip is read directly.';
 type BinaryFormat = {
   readonly name: string;
   readonly advice: string;
-  /** The first bytes, as one character per byte. */
+  /** The format's signature, as one character per byte. */
   readonly magic: string;
   /** The position of `magic`, if it is not the start. */
   readonly at?: number;
-  /** Distinguishes formats that share their magic bytes. */
+  /**
+   * A pattern that the start of the file must also contain. It distinguishes formats that share a signature, such as
+   * .xlsx and .zip.
+   */
   readonly contains?: RegExp;
 };
 
@@ -46,18 +49,21 @@ const binaryFormats: readonly BinaryFormat[] = [
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const signatureBytes = 8192;
-/** About a tenth of the bytes of compressed data are control characters. Text has an occasional one at most. */
+/** The maximum fraction of control characters in a text file. In compressed data, the fraction is about a tenth. */
 const controlShareMax = 0.05;
 
 export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
   return String.fromCharCode(...bytes.subarray(at, at + magic.length)) === magic;
 }
 
-/** Throws UnreadableFile, with the format's name if it is known, unless `beginning` is the beginning of a text. */
+/**
+ * Throws UnreadableFile if the first bytes of a file show that it is binary. The message names the format if it is
+ * known.
+ */
 export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
-  // Check signatures only if there are control characters or the file is a PDF, because several signatures are ordinary
-  // letters with which a text may begin.
+  // Accept a file without control characters as text, unless it is a PDF. Its signature is not checked, because
+  // ordinary text can start with one, such as "ORC".
   if (controls === 0 && !startsWith(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(

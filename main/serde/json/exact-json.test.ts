@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { indentJson } from './exact-json.ts';
 
-test('indentJson output that is cut off at lengthMax is still longer than lengthMax, whatever the input’s indentation', () => {
+test('indentJson output exceeds lengthMax whenever it is truncated', () => {
   const items = Array.from({ length: 40 }, (_, index) => ({ index, inner: { deeper: [index] } }));
   for (const given of [JSON.stringify(items), JSON.stringify(items, null, 8)]) {
     const whole = indentJson(given);

@@ -1,5 +1,5 @@
-// Slices and indents JSON text without reserializing it, which would round long numbers, shorten 1.10 and reorder
-// numeric keys. Pure.
+// Slices and indents JSON text without reserializing it. Reserializing would round long numbers, shorten 1.10 to 1.1
+// and reorder numeric keys. Pure.
 
 import { parseExactNumber } from './exact-number.ts';
 import { findJsonValueEnd } from './json-extent.ts';
@@ -95,7 +95,10 @@ export function indentJson(text: string, lengthMax = Infinity): string {
   return parts.join('');
 }
 
-/** Like JSON.parse, but numbers that it would alter become JsonNumbers. Throws if the text is not JSON. */
+/**
+ * Like JSON.parse, but a number that would lose digits, such as 1.10 or a long id, becomes a JsonNumber. Throws if the
+ * text is not JSON.
+ */
 export function parseJsonWithExactNumbers(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
   // Use the slower exact parser only for long numbers, trailing zeros and exponents. Most texts have none.
@@ -138,7 +141,8 @@ export function findValueRange(
   return { from, to: endOfValue(text, from) };
 }
 
-// The remaining functions assume that the text is valid JSON.
+// Returns the start of a member's value or an item in the object or array at `from`, or null if there is none. The text
+// must be valid JSON.
 
 function startOfPart(text: string, from: number, part: string | number): number | null {
   const isList = text[from] === '[';

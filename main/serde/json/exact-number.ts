@@ -21,7 +21,7 @@ type Parts = {
   readonly sign: -1 | 0 | 1;
   /** The significant digits, without leading or trailing zeros. */
   readonly digits: string;
-  /** The position of the decimal point, as the number of digits before it. */
+  /** The position of the decimal point relative to the start of `digits`: 2 for 12.5, and -1 for 0.05. */
   readonly whole: number;
 };
 

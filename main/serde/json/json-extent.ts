@@ -11,8 +11,8 @@ const delimiter = /["{}[\]]/g;
 const scalarEnd = /[\s,\]}]/g;
 
 /**
- * The extent of the value that starts at `from`. `isLast` means that no more text will follow. A value has at least one
- * character, even a stray closing bracket, so a caller that loops over values always advances.
+ * Finds the end of the JSON value that starts at `from`. `isLast` means that no more text will follow. Even a stray
+ * closing bracket counts as a value, so a caller that loops over values always advances.
  */
 export function findJsonValueEnd(text: string, from: number, isLast: boolean): JsonExtent {
   const first = text[from];

@@ -1,5 +1,5 @@
 // A JSON tree that preserves exact numbers and key order. JSON.parse loses both: it rounds 9007199254740993 and moves
-// the key "1" before "b". A registry compares schemas by their text, so neither may change. Pure.
+// the key "1" before "b". Both matter, because a schema registry compares schemas by their text. Pure.
 
 import { endOfString } from './json-extent.ts';
 
@@ -18,7 +18,7 @@ export class JsonProblem extends Error {
   override readonly name = 'JsonProblem';
 }
 
-/** Deeper than any real schema. Without a limit, the parser could overflow the stack. */
+/** The default nesting limit, which prevents a stack overflow in the parser. No real schema is this deep. */
 const defaultDepthMax = 500;
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const spacePattern = /[ \t\r\n]*/y;
@@ -188,7 +188,7 @@ function isList(value: object): value is readonly PrintableJson[] {
   return Array.isArray(value);
 }
 
-/** Escapes control characters with upper-case hex digits, as Java's JSON library does. */
+/** Quotes a JSON string. Control characters are escaped with upper-case hex digits, as Java's JSON library does. */
 function quoted(text: string): string {
   return JSON.stringify(text).replace(/\\u00[01][0-9a-f]/g, (code) => `\\u${code.slice(2).toUpperCase()}`);
 }

@@ -21,7 +21,7 @@ const itemsMax = 1_000_000;
  * the schema.
  */
 export function maskAvro(masks: ValueMasks, type: AvroType, payload: Uint8Array, cursor: FieldCursor): Uint8Array {
-  // Confluent's serializers write a value whose whole schema is `bytes` without a length.
+  // If the whole schema is `bytes`, Confluent's serializers write the payload without Avro's length prefix.
   if (type.kind === 'bytes') return maskAvroBytes(masks, type, payload, cursor);
   return new AvroMasker(masks, payload).run(type, cursor);
 }
@@ -105,7 +105,8 @@ class AvroMasker {
     const reader = this.#reader;
     for (;;) {
       const signedCount = Number(reader.long('a block'));
-      // A negative count is followed by the size of the block. Masks can change that size, so it is left out.
+      // A negative count is followed by the block's size in bytes. Masking can change that size, so write the block
+      // with a positive count and no size.
       if (signedCount < 0) reader.long('the size of a block');
       const count = Math.abs(signedCount);
       if ((this.#items += count) > itemsMax) reader.fail('there are too many items');
@@ -130,7 +131,10 @@ class AvroMasker {
     return this.#masks.time(value, logical.kind, logical.unitNanoseconds);
   }
 
-  /** Debezium writes the enum column of a database as a string, and lists the allowed values in a parameter. */
+  /**
+   * Masks a string field. Debezium writes a database enum as a string and lists the allowed values in the schema, so
+   * such a string is masked as an enum.
+   */
   #maskString(type: Extract<AvroType, { properties: unknown }>, text: string, field: FieldCursor): string {
     const parameters = type.properties.get('connect.parameters');
     const isEnum = field.masks && type.properties.get('connect.name') === 'io.debezium.data.Enum';
@@ -146,8 +150,8 @@ class AvroMasker {
       return parseHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);
-    // The masked decimal has as many digits as the original. It can overflow the fixed size only if that size is too
-    // small for the declared precision, in which case the raw bytes are masked instead.
+    // Mask the decimal, keeping its number of digits. If the result does not fit into the fixed size, mask the raw
+    // bytes instead. That happens only if the size is too small for the declared precision.
     const masked = this.#masks.integer(decodeTwosComplement(bytes));
     return encodeFixedTwosComplement(masked, type.size) ?? this.#masks.bytes(bytes);
   }

@@ -1,16 +1,17 @@
-// Follows the mask paths while a masker descends into a record, and reports for each field whether it is masked. Pure.
+// Tracks which masking paths, such as `value.customer.email`, still match while a masker descends into a record. A
+// cursor represents one position in the record, and reports whether the field there is masked. Pure.
 
 import type { MaskPath, MaskRules } from './mask-rules.ts';
 
-/** A path whose first `at` segments have matched. */
+/** A masking path whose first `at` segments match the current position in the record. */
 type PartialMatch = { readonly path: MaskPath; readonly at: number };
 
 type Shared = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
   /**
-   * Caches cursors by their partially matched paths, so that the number of cursors stays bounded whatever field names
-   * the records contain.
+   * All cursors, keyed by their matching state. Fields in the same state share a cursor, so the number of cursors stays
+   * bounded however many field names the records contain.
    */
   readonly cursors: Map<string, FieldCursor>;
 };
@@ -20,10 +21,10 @@ const cachedChildrenMax = 1000;
 export class FieldCursor {
   /** Whether a scalar at this position is masked. */
   readonly masks: boolean;
-  /** Whether neither this field nor any field inside it is masked. */
+  /** True if this field and everything inside it can be copied unchanged. */
   readonly isUntouched: boolean;
   readonly #shared: Shared;
-  /** Whether a path has selected this field or one that contains it. */
+  /** Whether a masking path matches this field or an enclosing field. */
   readonly #isSelected: boolean;
   readonly #partial: readonly PartialMatch[];
   readonly #children = new Map<string, FieldCursor>();
@@ -37,7 +38,10 @@ export class FieldCursor {
     this.isUntouched = !this.masks && (isSelected || partial.length === 0);
   }
 
-  /** Returns the cursor of a whole record. The text of each path that matches a field is added to `matchedPaths`. */
+  /**
+   * Returns the cursor for the root of a record. Whenever a path later matches a field, the path's text is added to
+   * `matchedPaths`.
+   */
   static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): FieldCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
     return new FieldCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
@@ -72,7 +76,10 @@ export class FieldCursor {
     return cursor;
   }
 
-  /** Whether text at this position appears to contain a field that a path selects, as in `email=…` or `<email>`. */
+  /**
+   * Whether unstructured text at this position appears to contain a field that a masking path names. For the path
+   * `**.email`, examples are `email=…` and `<email>`.
+   */
   hasMaskedFieldIn(text: string): boolean {
     if (this.isUntouched) return false;
     if (this.#maskedFieldPattern === undefined) this.#maskedFieldPattern = fieldPatternOf(this.#partial);
@@ -80,7 +87,10 @@ export class FieldCursor {
   }
 }
 
-/** Returns a pattern that finds the last name of any of the paths used as a label or a tag. Null if none has a name. */
+/**
+ * Builds a pattern that finds the final field name of any of the paths when it is used as a label or tag, as in
+ * `email=` or `<email>`. Returns null if no path ends in a field name.
+ */
 function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
   const names = matches.flatMap(({ path }) => {
     const last = path.segments.at(-1);
@@ -91,7 +101,10 @@ function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
   return new RegExp(String.raw`(?<!\w)${name}["'\\\s]*[:=>]|<${name}\s`, 'i');
 }
 
-/** Producers differ in how they capitalize a name. Both modes resolve such a difference in favor of masking. */
+/**
+ * Compares field names. A path that lists fields to mask (`only`) ignores case, and a path that lists fields to keep
+ * (`allExcept`) does not. Either way, a field with unexpected capitalization is masked.
+ */
 function isSameName(first: string, second: string, mode: MaskRules['mode']): boolean {
   return mode === 'only' ? first.toLowerCase() === second.toLowerCase() : first === second;
 }
@@ -108,8 +121,8 @@ function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules
 }
 
 /**
- * Returns the match at segment `at`. If that segment is `**`, which can match zero names, also returns the matches at
- * the following segments.
+ * Returns the states of a path that has reached segment `at`. There are several if that segment is `**`, because `**`
+ * can match zero names and so be skipped.
  */
 function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
   return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];

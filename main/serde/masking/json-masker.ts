@@ -1,5 +1,5 @@
-// Masks JSON by replacing scalars in its text. Everything else keeps its exact characters, including long numbers, white
-// space, the order of members and duplicate names. Pure.
+// Masks JSON by replacing scalars in its text. Everything that is not masked keeps its exact characters, including long
+// numbers, white space, the order of members and duplicate names. Pure.
 
 import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';
@@ -14,7 +14,7 @@ import type { ValueMasks } from './value-masks.ts';
 export type JsonConstraints = {
   /** Returns the constraints of an object's member or an array's item. */
   child(name: string | number): JsonConstraints;
-  /** Returns the mask of a scalar. The original and the result are JSON text. */
+  /** Masks a scalar so that it still satisfies these rules. The argument and the result are JSON text. */
   mask(scalar: string): string;
 };
 
@@ -43,7 +43,8 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
     const quoted = takeScalar();
     const name = String(JSON.parse(quoted));
     const member = field.child(name);
-    // Names are usually part of the structure, but an object can also be a map whose keys are personal data.
+    // Mask a member name only if it looks like personal data, as in an object keyed by email address. Other names are
+    // part of the structure.
     if (field.masks && member.masks && looksPersonal(name)) replace(quoted, JSON.stringify(maskText(masks, name)));
     at = text.indexOf(':', at) + 1;
     visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
@@ -89,14 +90,17 @@ export function maskJsonScalar(masks: ValueMasks, scalar: string): string {
 }
 
 /**
- * Whether the text begins like a JSON object with a member. The object may be inside arrays, and inside JSON strings,
- * which is the result of serializing it more than once.
+ * Whether the text starts like a non-empty JSON object. The object may be nested in arrays, or in JSON strings if it
+ * was serialized more than once.
  */
 export function startsLikeJson(text: string): boolean {
   return /^(?:[[\s"]|\\[nrt]?)*\{(?:\s|\\[nrt]?)*"/.test(text);
 }
 
-/** Masks a string field of any format. Paths continue into a string that holds JSON, as an outbox payload does. */
+/**
+ * Masks a string field of a JSON, Avro or Protobuf record. If the string holds JSON, as an outbox payload does, the
+ * masking paths also select fields inside it.
+ */
 export function maskString(masks: ValueMasks, text: string, field: FieldCursor): string {
   const mayBeJson = startsLikeJson(text);
   if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
@@ -106,7 +110,10 @@ export function maskString(masks: ValueMasks, text: string, field: FieldCursor):
   return text;
 }
 
-/** Masks a bytes field of any format. Like a string, it may hold JSON. */
+/**
+ * Masks a bytes field of an Avro or Protobuf record. If the bytes hold JSON, the masking paths also select fields
+ * inside it.
+ */
 export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
@@ -115,7 +122,10 @@ export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCurs
   return bytes;
 }
 
-/** Paths cannot select a field in XML, a query string or a log line, so copying such text would reveal the field. */
+/**
+ * Throws if non-JSON text, such as XML or a log line, appears to contain a field that should be masked. Fields in such
+ * text cannot be masked individually, so copying the text would reveal the value.
+ */
 function requireNoMaskedField(text: string, field: FieldCursor): void {
   if (field.hasMaskedFieldIn(text)) throw new Unmaskable('has a field to mask inside text that is not JSON');
 }

@@ -1,5 +1,6 @@
-// Masks JSON so that it stays valid for its JSON Schema. A scalar gets its usual mask if the schema allows that, and
-// otherwise one that is derived from the schema's enum, range, pattern or format. Pure.
+// Masks JSON so that it stays valid for its JSON Schema. A scalar is masked as it would be without a schema, if the
+// schema accepts the result. Otherwise the masked value is derived from the schema's enum, range, pattern or format.
+// Pure.
 
 import { dereference, validate, type Schema } from '@cfworker/json-schema';
 import { generateMatchingText } from '../generator/pattern-text.ts';
@@ -16,7 +17,10 @@ import type { ValueMasks } from './value-masks.ts';
 type AnySchema = Schema | boolean;
 
 const attemptsMax = 40;
-/** The width of the range that masks are taken from if the schema bounds a number on one side only. */
+/**
+ * If the schema lacks a minimum or a maximum for a number, masked values are chosen from a range of at least this many
+ * steps.
+ */
 const openRangeSteps = 1000;
 
 export class JsonSchemaMasker {
@@ -35,8 +39,8 @@ export class JsonSchemaMasker {
     if (!isJson(text)) throw new Unmaskable('is not valid JSON');
     const original: unknown = JSON.parse(text);
     const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));
-    // Scalars are masked individually, so the result can violate a rule that relates several of them. Reject such a
-    // result only if the original was valid, because producers can write records that do not match the schema.
+    // Scalars are masked individually, so the result can violate a rule that spans several of them, such as
+    // `uniqueItems`. Reject the record in that case, unless the original was already invalid.
     if (!this.#accepts(this.#root, JSON.parse(masked)) && this.#accepts(this.#root, original)) {
       throw new Unmaskable('would not match its JSON Schema after masking');
     }
@@ -104,9 +108,12 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
   return own.length > 0 ? own : [schema.additionalProperties ?? true];
 }
 
-/** Yields further masks, as JSON text, for a scalar whose usual mask the schemas reject. */
+/**
+ * Yields alternative masked values, as JSON text, for a scalar whose first masked value (`usual`) the schemas reject.
+ */
 function* candidatesFor(masks: ValueMasks, schemas: readonly Schema[], usual: string): Generator<string> {
-  // First try masking the masked value again until it is valid, because that keeps different inputs distinct.
+  // First try masking the masked value repeatedly. Unlike a random value, the result rarely collides with the masked
+  // value of a different input.
   let repeated = usual;
   for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
   const random = masks.permutation.random(`schema ${usual}`);
@@ -136,7 +143,10 @@ const formatPatterns: Readonly<Record<string, string>> = {
   'uri-reference': urlPattern,
 };
 
-/** Returns the number at `share` (0 to 1) of the allowed range. `isFine` allows fractions in a narrow range. */
+/**
+ * Returns the number at the fraction `share` (0 to 1) of the range that the schemas allow. For a non-integer type, a
+ * range wider than 100 gives a whole number unless `isFine` is set.
+ */
 function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
   const numbers = (...keywords: readonly string[]): number[] =>
     schemas.flatMap((schema) => keywords.map((keyword): unknown => schema[keyword])).filter(isNumber);

@@ -1,4 +1,4 @@
-// Secret permutations of integer ranges, on which all masks are built. Pure.
+// Secret permutations of integer ranges, on which masking is built. Pure.
 //
 // A hash would map some different inputs to the same output. With short keys that happens often, and compaction would
 // then delete records and joins would mix them up. A permutation cannot collide.
@@ -11,8 +11,8 @@ export type KeyedHash = (text: string) => Uint8Array;
 
 const feistelRounds = 6;
 /**
- * The largest range that uses a permutation. Larger ranges use a single hash, which is faster, and whose collisions are
- * too unlikely to matter at that size.
+ * The largest range that uses a permutation. Larger ranges use a hash, which is faster. At that size, collisions are
+ * too unlikely to matter.
  */
 const permutedSizeMax = 1n << 72n;
 
@@ -24,9 +24,11 @@ export class KeyedPermutation {
   }
 
   /**
-   * Maps `value` to a different integer in [0, size), unless the size is 1. Each `domain` has its own mapping. The
-   * result is the successor of the value in a secret order. Repeating the call therefore visits the whole range before
-   * it returns to the value.
+   * Maps `value` to a different integer in [0, size), unless the size is 1. Each `domain` string selects an independent
+   * mapping.
+   *
+   * Up to `permutedSizeMax`, the range is arranged in one secret cycle, and the result is the value's successor in it.
+   * Repeated calls therefore visit the whole range.
    */
   next(domain: string, value: bigint, size: bigint): bigint {
     if (size <= 1n) return value;
@@ -36,8 +38,9 @@ export class KeyedPermutation {
     }
     const side = BigInt(Math.ceil(Math.sqrt(Number(size)))) + 1n;
     const label = `${domain} ${size}`;
-    // The Feistel network permutes a square that is slightly larger than the range. Applying it again until the result
-    // is inside the range (cycle walking) gives a permutation of the range.
+    // Encrypt the value to get its rank in the secret order, and decrypt the next rank. The Feistel cipher permutes [0,
+    // side²), which is slightly larger than the range, so each step is repeated until its result is in range (cycle
+    // walking).
     let rank = value;
     do rank = this.#encrypt(label, rank, side);
     while (rank >= size);

@@ -1,7 +1,10 @@
 // The rules that select the fields to mask, and the syntax of their paths. See docs/CLONE.md, "Masking". Pure.
 
 export type MaskRules = {
-  /** `only` masks the fields that the paths select. `allExcept` masks every other field of keys, values and headers. */
+  /**
+   * `only` masks the fields that the paths select. `allExcept` masks all fields of keys, values and headers except
+   * those.
+   */
   readonly mode: 'only' | 'allExcept';
   /** Paths such as `value.customer.email`, `key`, `headers.token`, `**.phone` or `orders:value.card`. */
   readonly paths: readonly string[];
@@ -20,7 +23,7 @@ export type PathSegment = { readonly kind: 'name'; readonly name: string } | { r
 
 export type MaskPath = {
   readonly text: string;
-  /** Null if the path applies to every topic. */
+  /** The topics that the path applies to, or null for all topics. */
   readonly topics: RegExp | null;
   /** The first segment is always `key`, `value` or `headers`. */
   readonly segments: readonly PathSegment[];
@@ -36,7 +39,10 @@ const roots: ReadonlyMap<string, string> = new Map([
   ['headers', 'headers'],
 ]);
 
-/** Returns the parsed path, or the reason why it is invalid. A path without a root refers to the value. */
+/**
+ * Returns the parsed path, or the reason why it is invalid. A path that does not start with `key`, `value` or `headers`
+ * is relative to `value`.
+ */
 function parseMaskPath(text: string): MaskPath | string {
   const [prefix = '', topic] = topicPrefix.exec(text) ?? [];
   const path = text.slice(prefix.length);
@@ -64,8 +70,8 @@ function parseMaskPath(text: string): MaskPath | string {
 }
 
 /**
- * Converts one regular expression match to a path segment. Returns null for `[]`, which adds no segment because paths
- * pass through arrays, and undefined for a malformed quoted name.
+ * Converts one match of `segmentPattern` to a path segment. Returns null for `[]`, which adds no segment because a path
+ * always applies to every item of an array. Returns undefined for a malformed quoted name.
  */
 function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | undefined {
   if (name === '*') return { kind: 'one' };
@@ -92,7 +98,7 @@ export function maskPathsOfTopic({ paths }: MaskRules, topic: string): readonly 
     .flatMap((path) => (typeof path === 'string' || path.topics?.test(topic) === false ? [] : [path]));
 }
 
-/** Formats the names of a field as a path that `parseMaskPath` accepts. */
+/** Formats a list of nested field names as a masking path, such as `value.customer.email`. */
 export function formatMaskPath(names: readonly string[]): string {
   return names
     .map((name) => (/^[\p{L}\p{N}_$@-]+$/u.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`))

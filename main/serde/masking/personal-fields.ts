@@ -11,7 +11,10 @@ export type FieldSuggestion = { readonly path: string; readonly reason: string }
 const suggestionsMax = 50;
 const inspectedLengthMax = 2000;
 
-/** The patterns match normalized names, such as "first name". */
+/**
+ * Patterns for the names of personal fields, each with a description. They are matched against normalized names, such
+ * as "first name".
+ */
 const personalNames: readonly (readonly [RegExp, string])[] = [
   [/\be ?mails?\b/, 'an email address'],
   [/\b(?:phone|telephone|mobile|msisdn|fax)s?\b/, 'a phone number'],
@@ -84,8 +87,8 @@ export class PersonalFieldFinder {
       const text = (value instanceof JsonNumber ? value.text : (value ?? '')).slice(0, inspectedLengthMax);
       const byValue = personalValues.find(([matches]) => matches(text))?.[1];
       if (byValue !== undefined) return this.#suggest(names, `contains what looks like ${byValue}`);
-      // Check the names of the enclosing fields too, outermost first, so that an address is suggested as one path
-      // rather than field by field.
+      // Check the names of the enclosing fields too, outermost first. This suggests `value.address` once instead of
+      // each field inside it.
       for (let length = 2; length <= names.length; length++) {
         const name = normalizeFieldName(names[length - 1] ?? '');
         const byName = personalNames.find(([pattern]) => pattern.test(name))?.[1];

@@ -1,7 +1,8 @@
 // Masks Protobuf binary data. It walks the bytes with the message type and re-encodes only the masked fields, so every
 // other field keeps its exact bytes. Pure.
 //
-// Paths name fields as the Messages screen shows them: wrappers, Struct, Value and Any add no segment of their own.
+// Masking paths name fields as the Messages screen shows them. Wrapper types, Struct, Value and Any therefore add no
+// path segment of their own.
 
 import { decodeUtf8 } from '../../core/bytes.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
@@ -22,7 +23,7 @@ import { compoundMasks, maskProtoEnum, maskProtoScalar, writeLengthDelimited } f
 import { Unmaskable } from './unmaskable.ts';
 import type { ValueMasks } from './value-masks.ts';
 
-/** One field as it was written. `body` is everything after the tag, except the end tag of a group. */
+/** One field in Protobuf's wire format. `body` is the bytes after the tag. For a group, it excludes the end tag. */
 type WireField = { readonly number: number; readonly wire: number; readonly body: Uint8Array };
 
 const depthMax = 100;
@@ -45,8 +46,8 @@ export class ProtoMasker {
   mask(payload: Uint8Array, type: MessageType, cursor: FieldCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new Unmaskable('is nested too deeply');
     const written = readFields(new ByteReader(payload), null, depth);
-    // Reject a message with fields that the schema does not declare. Such a field has no name, so it could be one that
-    // should be masked.
+    // Reject a message with fields that the schema does not declare. Their names are unknown, so they could be fields
+    // that should be masked.
     if (written.some(({ number }) => !type.fields.has(number))) {
       throw new Unmaskable('has a field that its schema does not declare');
     }
@@ -59,8 +60,8 @@ export class ProtoMasker {
     for (const field of type.fields.values()) {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
-      // Protobuf omits a field without presence tracking when its value is 0. Add such a field explicitly, so that 0 is
-      // masked like any other value.
+      // Protobuf omits a field without presence tracking when its value is 0. If such a field should be masked, add it
+      // with the value 0, so that 0 is masked like any other value.
       const wire = wireTypeOf(field.type);
       const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
       if (isOmitted && inner.masks && wire !== lengthDelimited) written.push(zeroField(field.number, wire));
@@ -103,7 +104,10 @@ export class ProtoMasker {
     else writeLengthDelimited(out, this.mask(readLengthDelimited(reader), type, cursor, depth + 1));
   }
 
-  /** The keys of a masked map are data, so they are masked too. Boolean keys are not, because they would collide. */
+  /**
+   * Masks one map entry. The keys of a masked map are data, so they are masked too. Boolean keys are kept, because
+   * masking would make them all false.
+   */
   #maskEntry(
     keyName: ScalarName,
     type: ValueType,
@@ -123,8 +127,8 @@ export class ProtoMasker {
   }
 
   /**
-   * Masks a well-known type, such as Timestamp, whose fields cannot be masked individually. Returns false for any other
-   * message type.
+   * Handles the types that cannot be masked field by field, such as Timestamp and Any. Returns false without writing
+   * anything if the message needs no special handling.
    */
   #maskWellKnown(
     type: MessageType,

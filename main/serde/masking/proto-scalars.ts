@@ -1,4 +1,4 @@
-// Masks the scalars and enums of Protobuf, and the well-known messages that represent one time or decimal. Pure.
+// Masks Protobuf scalars and enums, and the well-known message types for dates, times and durations. Pure.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import type { ByteReader } from '../schemas/byte-reader.ts';
@@ -15,7 +15,10 @@ export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
   out.bytes(bytes);
 }
 
-/** Reads one scalar without its tag and writes its mask. Unless it is a string or bytes, `field.masks` must be true. */
+/**
+ * Reads one scalar, without its tag, and writes the masked value. Numbers and booleans are masked regardless of
+ * `field`, so the caller must check `field.masks` for them.
+ */
 export function maskProtoScalar(
   masks: ValueMasks,
   name: ScalarName,
@@ -71,7 +74,8 @@ export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: 
     masks.time(seconds, 'timestamp', 1_000_000_000n),
     nanos,
   ],
-  // The seconds and the nanoseconds must not have different signs.
+  // Keep the nanoseconds unless the seconds are 0. Masking preserves signs, so the two fields still have the same sign,
+  // as Duration requires.
   'google.protobuf.Duration': (masks, [seconds = 0n, nanos = 0n]) =>
     seconds === 0n ? [0n, masks.integer(nanos)] : [masks.integer(seconds) % 315_576_000_000n, nanos],
   'google.type.TimeOfDay': (masks, [hours = 0n, minutes = 0n, seconds = 0n, nanos = 0n]) => {
@@ -79,7 +83,7 @@ export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: 
     const masked = masks.second((((hours * 3600n + minutes * 60n + seconds) % day) + day) % day);
     return [masked / 3600n, (masked / 60n) % 60n, masked % 60n, nanos];
   },
-  // A year, month or day of 0 means "unspecified", as for the year of an anniversary, and stays 0.
+  // A year, month or day of 0 means "unspecified", as in a birthday without a year, and is left at 0.
   'google.type.Date': (masks, fields) => {
     const text = [2000n, 1n, 1n].map((usual, at) => String(fields[at] || usual).padStart(at === 0 ? 4 : 2, '0'));
     const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / dayNanoseconds;

@@ -45,7 +45,9 @@ function encode(schema: Schema, json: string): Uint8Array {
   return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
 }
 
-/** Returns the masked value as JSON. Throws unless the decoder reads it and the schema's writer accepts it. */
+/**
+ * Masks a value and returns the result as JSON. Throws if the result cannot be decoded and re-encoded with the schema.
+ */
 function maskWithSchema(masker: RecordMasker, schema: Schema, json: string): string {
   const { value } = mask(masker, { value: encode(schema, json) }, schema);
   const { text, typed, problem } = decodeWithSchema(schema, value ?? new Uint8Array());
@@ -129,7 +131,7 @@ const customerProto = schemaOf(
   enum Tier { BRONZE = 0; SILVER = 1; GOLD = 2; }`,
 );
 
-describe('seeded values', () => {
+describe('masking generated values', () => {
   test.each([customerJsonSchema, customerAvro, customerProto])(
     'every masked $kind field is valid and differs from the original',
     (schema) => {
@@ -147,7 +149,7 @@ describe('seeded values', () => {
     },
   );
 
-  test('values of random Avro and Protobuf schemas stay valid, and keep their bytes if no path matches', () => {
+  test('values of random Avro and Protobuf schemas stay valid when masked, and are unchanged if no path matches', () => {
     const [everything, nothing] = [maskerOf(allExcept()), maskerOf(only('**.absent'))];
     for (let seed = 1; seed <= 150; seed++) {
       const proto = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
@@ -168,7 +170,7 @@ describe('seeded values', () => {
   });
 });
 
-test('equal values get equal masks in every format, and another secret gives other masks', () => {
+test('a value is masked identically in JSON, Avro and Protobuf, but differently with another secret', () => {
   const fields = '"email":"ada@example.com","number":4711,"born":"1990-05-17","tier":"GOLD","salary":"5100.25"';
   const rest = '"id":"0f8fad5b-d9cb-469f-a165-70867728950e","wakes":"06:30:00","seen":"2026-01-02T03:04:05Z"';
   const masker = maskerOf(allExcept());
@@ -186,7 +188,7 @@ test('equal values get equal masks in every format, and another secret gives oth
   expect(`"${maskPlain(maskerOf(allExcept(), 'other'), 'ada@example.com')}"`).not.toBe(plain.get('/email'));
 });
 
-test('different short keys never get the same mask, which would let compaction delete records', () => {
+test('different short keys are never masked to the same value', () => {
   const masker = maskerOf(only('value'));
   const numbers = Array.from({ length: 300 }, (_, index) => String(index - 100));
   const keys = [...numbers, ...numbers.map((number) => `u${number}`), ...'0123456789'.replace(/./g, '0$& ').split(' ')];
@@ -196,7 +198,7 @@ test('different short keys never get the same mask, which would let compaction d
   expect(keys.filter((key, index) => key !== '' && masked[index] === key)).toEqual([]);
 });
 
-test('unmasked JSON keeps its exact text, and a duplicate name is masked each time', () => {
+test('keeps the exact text of unmasked JSON, and masks every occurrence of a duplicate member', () => {
   const json = '{ "id": 9007199254740993, "p":1.10, "e": "ada", "s":"\\u00e4",\n"e":"ada", "l": [ ], "o": {} }';
   const masker = maskerOf(only('e'));
   expect(maskPlain(masker, json)).toBe(json.replaceAll('ada', maskPlain(maskerOf(only('value')), 'ada')));
@@ -211,13 +213,13 @@ test.each([
   [only('outbox.b'), 'e'],
   [only('ord*:value.x.y', 'payments:value.a'), 'd'],
   [allExcept('a.c', 'outbox'), 'b d'],
-])('%j masks the values %s', (rules, expected) => {
+])('the rules %j mask exactly the values %s', (rules, expected) => {
   const value = { a: [{ b: 'value b', c: 'value c' }], 'x.y': 'value d', outbox: '{"b":"value e"}' };
   const masked = maskPlain(maskerOf(rules), JSON.stringify(value));
   expect([...'bcde'].filter((name) => !masked.includes(`value ${name}`)).join(' ')).toBe(expected);
 });
 
-test('masks headers, except for those that name the schema', () => {
+test('masks header values, but not the header that holds the schema id', () => {
   const framed = encode(customerProto, '{"id":"customer-one"}');
   const headers = [
     { key: 'user.email', value: encodeUtf8('ada@example.com') },
@@ -244,13 +246,16 @@ test('masks the keys of a masked map', () => {
   expect(masked[0]).not.toContain('ada@');
 });
 
-test.each(['+49 170 1234567', '4111111111111111', '10.1.2.3'])('masks the JSON member name %s', (name) => {
-  const masked = maskPlain(maskerOf(allExcept()), JSON.stringify({ seen: { [name]: 1 } }));
-  expect(masked).toContain('"seen"');
-  expect(masked).not.toContain(name);
-});
+test.each(['+49 170 1234567', '4111111111111111', '10.1.2.3'])(
+  'masks a JSON member name that looks like personal data, such as %s',
+  (name) => {
+    const masked = maskPlain(maskerOf(allExcept()), JSON.stringify({ seen: { [name]: 1 } }));
+    expect(masked).toContain('"seen"');
+    expect(masked).not.toContain(name);
+  },
+);
 
-test.each([2, 3])('follows a path into JSON that was encoded as a string %i times', (times) => {
+test.each([2, 3])('masks a field inside a JSON string that was serialized %i times', (times) => {
   const wrap = (email: string): string => {
     let body = JSON.stringify({ email }, null, 1);
     for (let count = 1; count < times; count++) body = JSON.stringify(body);
@@ -261,7 +266,7 @@ test.each([2, 3])('follows a path into JSON that was encoded as a string %i time
 });
 
 test.each(['id=1&email=ada', "{'email': 'ada'}", '<email kind="work">ada</email>', 'received {"email":"ada"}'])(
-  'skips a record if a path leads into the text %s',
+  'skips a record if a field to mask is inside non-JSON text such as %s',
   (body) => {
     const json = JSON.stringify({ body });
     const avro = schemaOf('AVRO', { type: 'record', name: 'R', fields: [{ name: 'body', type: 'string' }] });
@@ -276,7 +281,7 @@ test('keeps text that only mentions the name of a masked field', () => {
   expect(maskPlain(maskerOf(only('**.email')), json)).toBe(json);
 });
 
-test('a path to mask ignores case, and a path to keep does not', () => {
+test('paths ignore case in the mode "only", but not in the mode "allExcept"', () => {
   const json = '{"email":"first","Email":"second"}';
   expect(maskPlain(maskerOf(only('email')), json)).not.toMatch(/first|second/);
   expect(maskPlain(maskerOf(allExcept('email')), json)).toMatch(/"first","Email":"(?!second)/);
@@ -295,7 +300,7 @@ test.each([
   expect(tryMask(maskerOf(only('**.email')), { value }, schema)).toBe(`the value ${reason}`);
 });
 
-test('reports the paths that matched, including a field that is null or omitted', () => {
+test('reports which paths matched a field, even if that field is null or omitted', () => {
   const masker = maskerOf(only('a', 'a.b', 'emial', 'visitCounts', 'headers.token'));
   maskPlain(masker, '{"a":{"b":null},"email":"x"}');
   maskWithSchema(masker, customerProto, '{}');
@@ -306,7 +311,7 @@ test.each(['', 'a..b', 'items[0].price', 'a["b'])('rejects the path "%s"', (path
   expect(maskRulesProblem(only(path))).toMatch(/mask path/);
 });
 
-test('suggests fields by name and by value', () => {
+test('suggests fields to mask based on their names and values', () => {
   const finder = new PersonalFieldFinder();
   const value = { id: 1, firstName: 'Ada', note: 'write to ada@example.com', address: { city: 'Oslo' }, sku: 'A-1' };
   finder.inspect(['value'], JSON.stringify(value));

@@ -1,7 +1,7 @@
 // Masks the key, value and headers of one topic's records. Pure: the caller looks the schemas up.
 //
-// Masking fails closed. If a part may contain a masked field but cannot be decoded, the record is not returned. The
-// errors of decoders can quote the data, so they are replaced with fixed phrases and never attached as a cause.
+// Masking fails closed: a record is skipped if it may contain a field to mask but cannot be decoded. A decoder's error
+// can quote record data, so it is replaced with a fixed phrase and never attached as a cause.
 
 import { encodeUtf8, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { confluentFramingBytes } from '../decoders/decoders.ts';
@@ -39,7 +39,10 @@ export type RecordContents = {
 
 export type FindSchema = (part: RecordPart, reference: SchemaReference) => SchemaLookup;
 
-/** Takes bytes with Confluent's framing. Returns the masked payload, and the offset at which the payload began. */
+/**
+ * Masks bytes that start with Confluent's framing. Returns the masked payload without the framing, and the framing's
+ * length as `from`.
+ */
 type SchemaMasker = (framed: Uint8Array, cursor: FieldCursor) => { from: number; payload: Uint8Array };
 
 const compiledMax = 200;
@@ -112,8 +115,9 @@ export class RecordMasker {
   }
 
   /**
-   * Masks bytes that have no schema id. Binary data is masked only if `allowsBinary` is set: keys and headers are often
-   * plain binary ids, whereas masking would destroy the structure of a binary value.
+   * Masks a key, value or header that has no schema id. Binary data is rejected unless `allowsBinary` is set. It is set
+   * for keys and headers, which are often plain binary ids. A binary value usually has a structure, which masking would
+   * destroy.
    */
   #maskUnframed(bytes: Uint8Array, cursor: FieldCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
@@ -125,8 +129,8 @@ export class RecordMasker {
         isInteger && encodeFixedTwosComplement(this.#masks.integer(decodeTwosComplement(bytes)), bytes.length);
       return integer || this.#masks.bytes(bytes);
     }
-    // Only objects, arrays and JSON strings that contain JSON have fields that a path can select. A bare JSON number is
-    // masked as plain text.
+    // Check whether the text may be JSON in which a path can select fields. A bare number does not count, and is masked
+    // as plain text.
     const hasFields = /^\s*(?:[[{]|null\s*$)/.test(text) || startsLikeJson(text);
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
       return encodeUtf8(maskJson(this.#masks, text, cursor));

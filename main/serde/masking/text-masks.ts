@@ -15,7 +15,10 @@ const octet = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const timePattern =
   /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
-/** Longer text is replaced character by character, because arithmetic on one huge integer would be slow. */
+/**
+ * Text up to this length is masked with a permutation, which cannot collide. Longer text gets pseudorandom characters,
+ * because permuting it as one huge integer would be slow.
+ */
 const permutedLengthMax = 24;
 
 export function maskText(masks: ValueMasks, text: string): string {
@@ -28,8 +31,8 @@ export function maskText(masks: ValueMasks, text: string): string {
   if (hexPattern.test(text)) return maskHex(masks, text, () => false);
   const [scheme = ''] = /^(?:https?|s?ftp|wss?):\/\/(?=.)/.exec(text) ?? [];
   let masked = text.slice(scheme.length);
-  // Mask again while the result is a valid number. Text such as 007 must not be masked to a number, because that number
-  // is already the mask of another number.
+  // Mask again while the result is a valid number. Otherwise text such as 007 could become 123, and collide with the
+  // number whose masked value is 123.
   do masked = maskCharacters(masks, masked);
   while (numberPattern.test(masked));
   return scheme + masked;
@@ -47,7 +50,7 @@ function maskHex(masks: ValueMasks, text: string, isKept: (at: number) => boolea
   return /[A-F]/.test(text) ? masked.toUpperCase() : masked;
 }
 
-/** Returns null unless the text is an ISO 8601 date, time of day or both. */
+/** Masks an ISO 8601 date, time of day or timestamp. Returns null for other text. */
 function maskTime(masks: ValueMasks, text: string): string | null {
   const [whole, date, separator = '', time, rest = ''] = timePattern.exec(text) ?? [];
   const midnight = date === undefined ? 0n : parseDateTime(date)?.nanoseconds;
@@ -58,7 +61,10 @@ function maskTime(masks: ValueMasks, text: string): string | null {
   return `${date === undefined ? '' : day}${separator}${time === undefined ? '' : clock}${rest}`;
 }
 
-/** Replaces digits with digits and letters with letters of the same case. Keeps ASCII punctuation and white space. */
+/**
+ * Replaces digits with digits and letters with letters of the same case. ASCII punctuation and white space are kept,
+ * unless the text contains nothing else.
+ */
 function maskCharacters(masks: ValueMasks, text: string): string {
   const characters = [...text];
   const alphabets = characters.map((each) => {
@@ -81,9 +87,9 @@ const alphabetSizeMin = 10;
 const scriptAlphabets = new Map<string, string>();
 
 /**
- * Returns the letters that can replace a non-ASCII character: those of the same kind near it in Unicode, or the Latin
- * letters if there are too few. Always using Latin letters would make short names in a large script, such as Chinese,
- * collide after masking.
+ * Returns the letters that can replace a non-ASCII character: nearby Unicode letters of the same case, or Latin letters
+ * if there are too few. Always using the 26 Latin letters would make many short Chinese names, for example, collide
+ * after masking.
  */
 function alphabetOf(character: string): string {
   const code = character.codePointAt(0) ?? 0;
@@ -99,7 +105,7 @@ function alphabetOf(character: string): string {
   return scriptAlphabets.get(key) ?? lowerCase;
 }
 
-/** Replaces each character with one from the alphabet at its position. */
+/** Replaces each character with one from the corresponding entry of `alphabets`. */
 function replaceCharacters(masks: ValueMasks, characters: readonly string[], alphabets: readonly string[]): string {
   const places = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
   if (characters.length > permutedLengthMax || places.includes(-1)) {
@@ -108,7 +114,8 @@ function replaceCharacters(masks: ValueMasks, characters: readonly string[], alp
       .map((alphabet) => (alphabet.length > 1 ? alphabet[random.below(alphabet.length)] : alphabet))
       .join('');
   }
-  // Read the characters as the digits of one number, permute that number, and write it back.
+  // Treat the characters as the digits of one mixed-radix number, permute that number, and convert it back to
+  // characters.
   let [value, size] = [0n, 1n];
   for (const [at, { length }] of alphabets.entries()) {
     value += BigInt(places[at] ?? 0) * size;

@@ -1,8 +1,8 @@
-// The error that makes a copy skip a record. Pure.
+// The error that makes masking skip a record while a topic is copied. Pure.
 
 /**
- * The message is shown to the user and stored in checkpoints, so it must be a fixed phrase without any record data. It
- * continues a sentence such as "The value …".
+ * Thrown if a record cannot be masked safely. The message completes a sentence such as "The value …". It is shown to
+ * the user and stored in checkpoints, so it must not contain record data.
  */
 export class Unmaskable extends Error {
   override readonly name = 'Unmaskable';

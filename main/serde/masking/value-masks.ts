@@ -1,7 +1,7 @@
-// The masks of numbers, times, bytes and enums. Pure.
+// Masks numbers, times, bytes and enums. Pure.
 //
-// A mask depends only on the secret and the value, never on the field, the topic or the format. The id 4711 therefore
-// gets the same mask as a JSON number, as an Avro long and as a text key, and joins keep working.
+// The result depends on the secret and the value, but not on the field, the topic or the format. The id 4711 is
+// therefore masked identically as a JSON number, an Avro long and a text key, and joins keep working.
 
 import { encodeHex } from '../../core/bytes.ts';
 import { dayNanoseconds } from '../schemas/date-times.ts';
@@ -16,8 +16,8 @@ const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n,
 const secondNanoseconds = 1_000_000_000n;
 const decadeDays = 3652n;
 /**
- * The day numbers at which the years 1 and 10000 begin, and the first and last days that a 64-bit nanosecond timestamp
- * can represent.
+ * Boundaries that a masked date never crosses, in days since 1970: the starts of the years 1 and 10000, and both ends
+ * of the range of a 64-bit nanosecond timestamp.
  */
 const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
 const cachedIntegersMax = 50_000;
@@ -58,7 +58,7 @@ export class ValueMasks {
     return Number.isFinite(masked) ? masked : round(value / (2 + this.permutation.random(`float ${value}`).next()));
   }
 
-  /** Masks a number of days since 1970. The result is in the same span of ten years. */
+  /** Masks a date given in days since 1970. The result is in the same ten-year block as the original. */
   day(days: bigint): bigint {
     const from = floorDivide(days, decadeDays) * decadeDays;
     return this.#within('day', days, [from, from + decadeDays], [...dayLimits, ...typeLimits]);
@@ -69,7 +69,10 @@ export class ValueMasks {
     return this.permutation.next('second', seconds, 86_400n);
   }
 
-  /** Masks a date, a time of day or a timestamp that counts units since 1970. Keeps the fraction of a second. */
+  /**
+   * Masks a date, a time of day or a timestamp. A date is in days since 1970, and the others are in units of
+   * `unitNanoseconds`. The fraction of a second is kept.
+   */
   time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
     if (kind === 'date') return this.day(count);
     const days = floorDivide(count * unitNanoseconds, dayNanoseconds);
@@ -88,9 +91,10 @@ export class ValueMasks {
   }
 
   /**
-   * Masks an enum value by returning another symbol, independently of the order of `symbols`. With only two symbols,
-   * swapping them would reveal the original, so the result is always the alphabetically first one. For the same reason,
-   * a masked boolean is always false.
+   * Masks an enum value by mapping it to another symbol. The order of `symbols` does not affect the mapping.
+   *
+   * If there are only two symbols, swapping them would reveal the original, so both map to the alphabetically first
+   * one. For the same reason, a masked boolean is always false.
    */
   symbol(symbol: string, symbols: readonly string[]): string {
     const sorted = symbols.toSorted();
@@ -99,10 +103,7 @@ export class ValueMasks {
     return sorted[Number(next)] ?? symbol;
   }
 
-  /**
-   * Maps `value` to another value in the range [from, to). The range is first narrowed to the nearest `limits` on both
-   * sides of the value, so that the result never crosses a limit.
-   */
+  /** Maps `value` to another value in the range [from, to) that lies on the same side of every limit in `limits`. */
   #within(domain: string, value: bigint, [from, to]: readonly [bigint, bigint], limits: readonly bigint[]): bigint {
     for (const limit of limits) {
       if (limit <= value && limit > from) from = limit;
