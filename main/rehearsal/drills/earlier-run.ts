@@ -64,7 +64,8 @@ export async function removeEarlierRunResources(
   const isDrills = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
     if (earlier.isMade(topicId)) return true;
-    // Highwater 0.1.0 did not record topic ids, so also recognize a drill's topic by its name and contents.
+    // Highwater 0.1.0 did not save the ids of the topics that it created. Recognize its topics by their name and their
+    // records instead.
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
   };
   const proven = await Promise.all(topics.map(isDrills));

@@ -24,8 +24,8 @@ const symptomTimeoutMs = 8000;
 /** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
 const closingMsMax = 120_000;
 /**
- * On an overloaded machine, a producer counts as working once it has received acknowledgements for this many
- * milliseconds' worth of new records, however late.
+ * A slow producer counts as working once everything that it sent during a period of this length has been acknowledged,
+ * however late.
  */
 const workingMs = 2500;
 

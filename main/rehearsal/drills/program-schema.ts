@@ -59,7 +59,8 @@ export const disturbSchema = v.strictObject({
   /** Kafka's name of the request, like OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),
   /**
-   * True if the program sends this request only at startup. The drill then restarts the program to trigger the request.
+   * Set this for a request that the program sends only at startup. The drill then restarts the program to trigger the
+   * request.
    */
   atStart: v.optional(v.boolean(), false),
   /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */

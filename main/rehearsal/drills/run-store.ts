@@ -21,7 +21,7 @@ export class RunStore {
   #summaries: DrillRunSummary[] | null = null;
   /** The topics of all saved runs, under their names in the cluster. */
   readonly #topics = new Set<string>();
-  /** The last run, if it could not be saved to disk. It is kept in memory until the next run ends. */
+  /** The latest run, if saving it to disk failed. It stays readable from memory until the next run ends. */
   #unwritten: DrillRunRecord | null = null;
 
   constructor(options: RunStoreOptions) {

@@ -79,7 +79,7 @@ export class IncidentFilter {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
     };
-    // Stop hiding a broker's true state once the broker has been started or resumed.
+    // Once a broker is started or resumed, the incident no longer affects it, so stop hiding its state.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }

@@ -145,7 +145,7 @@ export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: rea
 
 /**
  * Classifies a producer's longest write outage as `slow` if acknowledgements kept arriving during it, and as `blocked`
- * otherwise. It applies the same thresholds as `areWritesSlow`.
+ * otherwise. See `areWritesSlow` for the reasoning.
  */
 export function describeWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

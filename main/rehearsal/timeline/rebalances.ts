@@ -12,7 +12,7 @@ export type RebalanceKind = 'eager' | 'cooperative' | 'KIP-848' | 'share' | 'str
 export type PartitionMove = {
   /** The partition's name, such as `orders-0`. */
   readonly partition: string;
-  /** The previous and the new owner's member id. Null means unassigned. */
+  /** The member id of the previous owner, or null if the partition had none. `to` is the same for the new owner. */
   readonly from: string | null;
   readonly to: string | null;
   readonly lostMs: number | null;

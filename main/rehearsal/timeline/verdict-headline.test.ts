@@ -50,7 +50,7 @@ test('lists the expectations that did not hold', () => {
   expect(headline({ passed: false, expectations })).toMatch(/^Failed .* Partition elections: 0, expected at least 1$/);
 });
 
-test('the headline of an incident states its cause and its effect on the clients', () => {
+test("an incident's headline names the cause and the time that the clients needed to recover", () => {
   const times = { brokeAtMs: 0, feltAtMs: 100, wellAtMs: 8100, onCall: { diagnosedAtMs: 5000 } };
   const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
   expect(headline({ incident })).toBe(

@@ -22,7 +22,7 @@ const highest: ReadonlySet<string> = new Set([
 
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
-/** Sets the metrics that depend on the final logs to null, for runs whose logs could not be read. */
+/** Sets every metric that is computed from the final logs to null (unknown). Use it when the logs could not be read. */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
