@@ -1,6 +1,5 @@
-// ApiVersions (18), versions 0-4: KIP-35, KIP-511 (client software) and KIP-584 (features). The version ranges come
-// from the router that serves the request. The router itself responds to ApiVersions requests of an unsupported
-// version.
+// Handles ApiVersions (API key 18), versions 0 to 4. See KIP-35, KIP-511 (client software) and KIP-584 (features). A
+// request of an unsupported version never reaches this handler, because the router responds to it directly.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import type { ApiVersionsRequest, ApiVersionsResponse } from '../protocol/messages/api-versions.ts';
@@ -38,8 +37,8 @@ export function createApiVersionsHandler(deps: {
     const { supported, finalized, finalizedEpoch } = deps.features();
     return {
       apiKeys: deps.advertised(),
-      // Clients that send ApiVersions before version 4 cannot parse a minimum feature level of 0 (KAFKA-17492), so omit
-      // the features with that minimum.
+      // Below ApiVersions version 4, omit the features whose minimum level is 0. Older clients cannot parse that level
+      // (KAFKA-17492).
       supportedFeatures: context.apiVersion >= 4 ? supported : supported.filter((each) => each.minVersion > 0),
       finalizedFeaturesEpoch: finalizedEpoch,
       // Level 0 means that the feature is disabled, and Kafka omits it.

@@ -78,7 +78,7 @@ it('rejects a wrong password after the failure delay and serves no later request
   expect(server.counters.authenticationsFailed).toBe(1);
 });
 
-it('applies the token size limit to frames only until the client has authenticated', async () => {
+it('limits frames to sasl.server.max.receive.size until the client has authenticated', async () => {
   const { client, problems } = await start();
   client.send(heartbeat('g'.repeat(tokenBytesMax)));
   await client.untilClosed();

@@ -1,5 +1,5 @@
-// The interface between a connection and its authentication. A connection without an authenticator serves every request
-// immediately, as the anonymous principal.
+// The interface between a server connection and its SASL authenticator. A connection without an authenticator serves
+// requests without a SASL login.
 
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { RequestSource } from './router.ts';
@@ -11,7 +11,7 @@ export type AuthenticationStep =
   /** The frame was part of the authentication exchange. Send this response. */
   | { readonly kind: 'answer'; readonly answer: EncodedChunks }
   /**
-   * Close the connection, after sending the response if there is one. If `isDelayed` is set, first wait for
+   * Send the response, if there is one, and close the connection. If `isDelayed` is set, first wait for
    * `connection.failed.authentication.delay.ms`, which slows down password guessing.
    */
   | {

@@ -1,9 +1,10 @@
-// Admission control for one listener: limits on the number of connections and on their creation rate, as in Kafka
+// Admission control for one listener. It limits the number of connections and their creation rate, as Kafka does
 // (KIP-308, KIP-612). Node-wide limits are in connection-quotas.ts.
 //
-// When the listener or the node exceeds its count or rate, new connections wait in a queue. A connection from an
-// address that has too many connections is closed immediately. A connection from an address that exceeds its rate is
-// left unread for the throttle time and then closed.
+// What happens to a new connection depends on the limit that it exceeds:
+// - A limit of the listener or the node: the connection waits in a queue.
+// - The connection count of its IP address: the connection is closed immediately.
+// - The creation rate of its IP address: the connection is left unread for the throttle time and then closed.
 
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
@@ -22,14 +23,17 @@ export type AdmissionLimits = {
    */
   readonly listenerRateMax: number;
   /**
-   * The number of samples over which the connection rate is measured (`quota.window.num`). `rateSampleMs` is the length
-   * of each (`quota.window.size.seconds`).
+   * The connection rate is measured over `rateSampleCount` samples (`quota.window.num`). Each sample lasts
+   * `rateSampleMs` (`quota.window.size.seconds`).
    */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
 };
 
-/** Maximum number of queued connections. Kafka leaves these in the operating system's accept queue instead. */
+/**
+ * The maximum number of connections that wait for admission. Kafka has no such queue, and leaves waiting connections in
+ * the operating system's accept queue.
+ */
 const waitingMax = 511;
 const delayedCloseMax = 511;
 
@@ -46,7 +50,10 @@ export type AdmissionOptions = {
   /** The listener's connection limits. They can change at run time, so they are read on every use. */
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
-  /** Exempts an inter-broker listener from the node's total count and rate, so clients cannot lock brokers out. */
+  /**
+   * If true, the node-wide connection count and rate limits do not apply. Set for the inter-broker listener, so that
+   * clients cannot lock brokers out.
+   */
   readonly isProtected: boolean;
   readonly outcome: AdmissionCallbacks;
 };
@@ -88,8 +95,8 @@ export class ConnectionAdmission {
   offer(connection: Connection): void {
     const address = normalizeIpAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
-    // Count this connection against the creation rate only if no other connection is waiting. A queued connection is
-    // counted when it reaches the front of the queue.
+    // If other connections are waiting, this one joins the queue. It is counted against the creation rate later, when
+    // it reaches the front.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasRoom()) {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
@@ -124,7 +131,10 @@ export class ConnectionAdmission {
     if (this.#waiting.length > 0 && !this.#isClosed) this.#arm();
   }
 
-  /** Counts one connection against the rate limits and returns how long it must wait, at most one quota window. */
+  /**
+   * Counts one new connection against the listener's and the node's rate limits. Returns how long the connection must
+   * wait, which is at most `rateSampleMs`.
+   */
   #waitMs(): number {
     const ofNode = this.#isProtected ? 0 : this.#quotas.throttleMs();
     const { listenerRateMax, rateSampleMs } = this.#limits;
@@ -194,7 +204,7 @@ export class ConnectionAdmission {
     this.#outcome.admit(connection, address);
   }
 
-  /** Delays the close so that a client that reconnects in a loop cannot exceed its rate. */
+  /** Closes a throttled connection after `delayMs`. The delay slows down a client that reconnects in a loop. */
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
     const held: UnadmittedConnection =

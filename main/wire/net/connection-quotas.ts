@@ -21,8 +21,8 @@ export type ConnectionQuotaLimits = {
   /** Returns the `connection_creation_rate` quota of an address, per second. */
   readonly connectionRateMaxOf: (address: string) => number;
   /**
-   * The number of samples over which the connection rate is measured (`quota.window.num`). `rateSampleMs` is the length
-   * of each (`quota.window.size.seconds`).
+   * The connection rate is measured over `rateSampleCount` samples (`quota.window.num`). Each sample lasts
+   * `rateSampleMs` (`quota.window.size.seconds`).
    */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
@@ -67,7 +67,10 @@ export class ConnectionQuotas {
     return Math.max(0, this.#count - this.#limits.connectionCountMax);
   }
 
-  /** Counts one connection against the node's rate and returns how long it must wait, at most one quota window. */
+  /**
+   * Counts one new connection against the node's rate limit. Returns how long the connection must wait, which is at
+   * most `rateSampleMs`.
+   */
   throttleMs(): number {
     const { connectionRateMax, rateSampleMs } = this.#limits;
     if (connectionRateMax === noConnectionLimit) return 0;
@@ -76,14 +79,17 @@ export class ConnectionQuotas {
     return Math.min(this.#rate.throttleMs(connectionRateMax, nowMs), rateSampleMs);
   }
 
-  /** Undoes the count made by `throttleMs` for a connection that was not accepted after all. */
+  /**
+   * Removes a connection that `throttleMs` counted from the node's creation rate. Call it if that connection is then
+   * rejected.
+   */
   undoConnectionCount(): void {
     if (this.#limits.connectionRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());
   }
 
   /**
-   * Counts one connection against its address's creation rate and returns the throttle time. If the connection is
-   * throttled, the count is undone.
+   * Counts one new connection against the rate limit of its IP address, and returns the throttle time. A throttled
+   * connection is not counted, because it will be closed.
    */
   addressThrottleMs(address: string): number {
     const bound = this.#limits.connectionRateMaxOf(address);

@@ -33,14 +33,16 @@ export type RequestContext = Requester & {
   readonly receivedMs: number;
   /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
-  /** Set by an `error` fault for the share APIs. Returns the error code with which to refuse a topic, or NONE. */
+  /**
+   * Set on ShareFetch and ShareAcknowledge requests while an injected error fault is active. Returns the error code
+   * that the handler must report for a topic, or NONE.
+   */
   readonly injectedTopicError?: (topic: string) => number;
 };
 
 /**
- * Serves one API. A result that is not a promise is sent in the same tick. `null` means that no response is sent
- * (Produce with acks=0). The handler must report failures as Kafka error codes in the response, because any exception
- * closes the connection.
+ * Serves one API. It returns the response, a promise for it, or null to send no response (Produce with acks=0). A
+ * handler must report failures as Kafka error codes in the response, because any exception closes the connection.
  */
 export type Handler<Request, Response> = (
   context: RequestContext,

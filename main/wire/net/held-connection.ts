@@ -15,8 +15,7 @@ export class UnadmittedConnection implements Connection {
   #end: { readonly reason: Error | null } | null = null;
 
   /**
-   * Wraps an accepted connection. `onGone` is called if the connection closes before it is admitted and `handle` is
-   * called.
+   * Wraps an accepted connection. `onGone` is called if the connection closes while it is still waiting for admission.
    */
   constructor(connection: Connection, onGone: () => void) {
     this.#connection = connection;

@@ -31,7 +31,10 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
   }
 }
 
-/** Trusts the platform's default certificate authorities. */
+/**
+ * Returns the TLS context for an https URL, or null for plain http. The context trusts the platform's default
+ * certificate authorities.
+ */
 function tlsFor({ protocol }: URL, network: Network): ClientTlsContext | null {
   if (protocol !== 'https:') return null;
   const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3' } as const;

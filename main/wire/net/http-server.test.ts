@@ -49,7 +49,7 @@ describe('HttpServer', () => {
     expect(statusOf(await exchange(server.port, `GET /page HTTP/1.1\r\nX: ${'x'.repeat(20_000)}`))).toBe('400');
   });
 
-  it('returns 403 without rendering the page for a foreign, missing or duplicate Host header', async () => {
+  it('returns 403 without rendering the page if the Host header is missing, repeated or not a loopback address', async () => {
     const { server, asked } = await start();
     for (const hosts of [
       'Host: evil.example',

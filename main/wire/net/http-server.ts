@@ -1,8 +1,8 @@
-// A small HTTP/1.1 server on top of the runtime's Network, for a broker's own status pages. It supports GET and HEAD
-// with one request per connection, on loopback only: no request bodies, keep-alive or TLS.
+// A small HTTP/1.1 server for a broker's own pages, such as /metrics. It listens on loopback only, and serves one GET
+// or HEAD request per connection. It does not support request bodies, keep-alive or TLS.
 //
-// A Host header that does not name loopback gets 403. A foreign web page can point its own name at 127.0.0.1 (DNS
-// rebinding), but it cannot change that header.
+// A request whose Host header is not a loopback address gets 403. This defeats DNS rebinding: a malicious site can
+// point its domain at 127.0.0.1, but the browser still sends that domain as the Host.
 
 import {
   NetworkError,
@@ -26,7 +26,7 @@ export type HttpServerOptions = {
 const host = '127.0.0.1';
 const headBytesMax = 16 * 1024;
 const connectionsMax = 32;
-/** Timeout for receiving the request headers, and again for sending the response. */
+/** The time allowed for receiving the request headers. The same time is then allowed for sending the response. */
 const timeoutMs = 10_000;
 
 export class HttpServer {

@@ -17,7 +17,7 @@ describe('LatencyHistogram', () => {
     expect(computeLatencyQuantiles([small.counts(0)], [1])[0]).toBeGreaterThan(1_000_000);
   });
 
-  it('reports zero when empty, and merges several histograms', () => {
+  it('reports zero for empty histograms, and computes quantiles across several histograms', () => {
     const [one, other] = [new LatencyHistogram(), new LatencyHistogram()];
     expect(computeLatencyQuantiles([one.counts(0), other.counts(0)], [0.5, 0.99])).toEqual([0, 0]);
     for (let each = 0; each < 9; each++) one.record(1);
@@ -26,7 +26,7 @@ describe('LatencyHistogram', () => {
     expect([Math.round(half), Math.round(most / 10)]).toEqual([1, 10]);
   });
 
-  it('drops old samples as reads advance the window', () => {
+  it('drops old samples when the histogram is read after their window has expired', () => {
     const histogram = new LatencyHistogram();
     histogram.record(1000);
     const worst = (nowMs: number): number =>

@@ -1,5 +1,5 @@
-// A histogram of response latencies. There are twelve buckets per doubling, so recording costs one logarithm and one
-// increment, and quantiles are accurate to 6 %. It keeps two windows so that old samples expire.
+// A histogram of response latencies with logarithmic buckets. There are twelve buckets for each doubling of the
+// latency, so quantiles are accurate to 6 %. Samples are kept for two time windows and then expire.
 
 const bucketsPerDoubling = 12;
 /**
@@ -8,8 +8,8 @@ const bucketsPerDoubling = 12;
  */
 const bucketCount = 31 * bucketsPerDoubling + 1;
 /**
- * The minimum length of a window. Five minutes approximates Kafka's histograms, which give almost no weight to older
- * samples.
+ * The minimum length of a time window. Kafka's histograms give almost no weight to samples that are older than five
+ * minutes.
  */
 const windowMs = 300_000;
 
@@ -25,9 +25,9 @@ export class LatencyHistogram {
   }
 
   /**
-   * Returns the sample count of each bucket, summed over the current and the previous window. A window lasts at least
-   * five minutes. Windows rotate only when this method is called, so rotation costs nothing while the histogram is not
-   * read.
+   * Returns the sample count of each bucket, summed over the current and the previous time window. If the current
+   * window is older than `windowMs`, this call starts a new one. There is no timer, so windows do not rotate while the
+   * histogram is not read.
    */
   counts(nowMs: number): number[] {
     if (nowMs - this.#recentSinceMs > windowMs) {
@@ -39,7 +39,10 @@ export class LatencyHistogram {
   }
 }
 
-/** Returns the `wanted` quantiles (each 0..1) of the merged histograms in milliseconds, or zeros if all are empty. */
+/**
+ * Merges the histograms and returns the `wanted` quantiles, such as 0.99, in milliseconds. Returns zeros if all
+ * histograms are empty.
+ */
 export function computeLatencyQuantiles(
   histograms: readonly (readonly number[])[],
   wanted: readonly number[],

@@ -1,5 +1,5 @@
-// Controls when a client may attempt a login. All connection pools that use the same credentials share one gate, so
-// that together they neither exceed a broker's connection rate nor repeat a rejected password.
+// Controls when a client may attempt a SASL login. It limits the login rate per broker, and keeps rejected credentials
+// from being tried again too soon. All connection pools that use the same credentials share one gate.
 
 import { RateLimiter, type RateLimit } from '../../runtime/rate-limiter.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -17,8 +17,8 @@ const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
  */
 const transientBackoffMs = 1000;
 /**
- * How long a transient login failure is remembered for callers that use `failsFast`. It exceeds the backoff between two
- * attempts, so the failure stays remembered throughout a series of retries.
+ * How long `admit` with `failsFast` keeps throwing a transient login failure. It is longer than `transientBackoffMs`,
+ * so the failure does not expire between two retries.
  */
 const recentFailureMs = 3000;
 const addressesMax = 1000;
@@ -34,9 +34,8 @@ export class LoginGate {
   }
 
   /**
-   * Resolves when a connection to `address` may be opened. If the credentials were recently rejected, throws that
-   * LoginError. With `failsFast`, a recent transient failure at this address is thrown too, so that the caller does not
-   * wait behind other clients' retries.
+   * Waits until a login to `address` may be attempted. After a recent permanent failure, such as a wrong password, it
+   * throws that LoginError instead. With `failsFast`, it also throws a recent transient failure at this address.
    */
   async admit(address: string, { failsFast = false } = {}): Promise<void> {
     this.#requireNoRefusal();

@@ -23,7 +23,8 @@ export type NodeConnectionsOptions = {
   readonly connectTimeoutMs?: number;
   readonly requestTimeoutMs?: number;
   /**
-   * `reconnect.backoff.ms` and `reconnect.backoff.max.ms`. The backoff doubles with each failure, with ±20 % jitter.
+   * The initial and maximum reconnect backoff (`reconnect.backoff.ms`, `reconnect.backoff.max.ms`). The backoff doubles
+   * with each failure, with ±20 % jitter.
    */
   readonly reconnectBackoffMs?: number;
   readonly reconnectBackoffMsMax?: number;
@@ -44,7 +45,7 @@ const jitter = 0.2;
 
 type NodeState = {
   readonly endpoint: NodeEndpoint;
-  /** The connection attempt in progress, or the one that produced `open`. */
+  /** The promise of the current connection attempt. It is kept after the attempt has succeeded. */
   client: Promise<RpcClient> | null;
   /** The connected client. It may have closed since. */
   open: RpcClient | null;
@@ -65,21 +66,20 @@ export class NodeConnections {
   }
 
   /**
-   * Sends a request, preserving call order. Fails immediately with NetworkError during the node's backoff, and with
-   * LoginError after a rejected login (see `loginGate`).
+   * Sends a request to a node. Requests are sent in call order. During the node's reconnect backoff, it fails
+   * immediately with NetworkError. If `loginGate` is set, a failed login is thrown as LoginError.
    */
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
     const state = this.#state(nodeId);
     state.pendingCount += 1;
     try {
-      // Await the connection promise even if the connection is already open, so that this request cannot overtake an
-      // earlier one that is still awaiting it.
+      // Await even if the connection is already open. Otherwise this request could overtake an earlier one that is
+      // still awaiting the connection.
       let client = await this.#connected(nodeId, state);
       const renewal = this.#options.loginGate === undefined ? null : client.renewLoginIfDue();
       if (renewal !== null) {
-        // If re-authentication fails, it closes the connection before this request is sent. Reconnect without a backoff
-        // in that case: the new login either succeeds or reports why it failed, whereas the closed connection would
-        // look like an unreachable broker.
+        // A failed re-authentication closes the connection. Reconnect without a backoff in that case, so that the
+        // caller gets the result of a new login. Otherwise the broker would merely look unreachable.
         await renewal;
         if (!client.isOpen) state.blockedUntilMs = 0;
         client = await this.#connected(nodeId, state);
@@ -106,15 +106,14 @@ export class NodeConnections {
     return this.#nodes.get(nodeId)?.open?.isOpen === true;
   }
 
-  /** Whether the node supports the API. Returns true if that is not known yet because there is no connection. */
+  /** Whether the node supports the API. Returns true if no ApiVersions response has been received from the node. */
   serves(nodeId: number, api: Api): boolean {
     return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
   }
 
   /**
-   * Returns the monotonic time at which the node's latest backoff ends, which may be in the past. A backoff starts when
-   * a connection attempt fails or a connection closes, even an idle one. Returns 0 if no backoff has started, or if it
-   * was cleared, for example by `close` or by a failed login through `loginGate`.
+   * Returns the monotonic time at which the node's reconnect backoff ends. If there is no backoff, the result is 0 or a
+   * time in the past. A backoff starts when a connection attempt fails or a connection is lost, even an idle one.
    */
   connectableAtMs(nodeId: number): number {
     return this.#nodes.get(nodeId)?.blockedUntilMs ?? 0;
@@ -174,7 +173,10 @@ export class NodeConnections {
     return state.client;
   }
 
-  /** Connects once the gate allows it, and repeats a login that failed for a transient reason. */
+  /**
+   * Connects and logs in once the login gate allows it. After a transient login failure it tries again, up to
+   * `loginAttempts` attempts in total.
+   */
   async #logIn(nodeId: number, state: NodeState, gate: LoginGate): Promise<RpcClient> {
     const address = `${state.endpoint.host}:${state.endpoint.port}`;
     for (let attempt = 1; ; attempt++) {

@@ -1,4 +1,4 @@
-// The security of outgoing connections to another node: TLS and login.
+// The TLS and SASL settings for outgoing connections to another node.
 
 import type { Api, Writable } from '../protocol/schema.ts';
 import type { ClientTlsContext } from '../../runtime/tls.ts';
@@ -13,8 +13,8 @@ export type PeerSecurity = {
    */
   tls(): ClientTlsContext | null;
   /**
-   * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited), or throws LoginError. Null if the
-   * peer requires no login.
+   * Logs in and resolves to the session lifetime in milliseconds, where 0 means unlimited. Throws LoginError if the
+   * login fails. This property is null if the peer requires no login.
    */
   readonly logIn: ((line: LoginChannel) => Promise<number>) | null;
 };

@@ -1,5 +1,6 @@
-// Measures a per-second rate over a sliding window of samples, as Kafka's quota metrics do. The total is always divided
-// by at least the duration of `sampleCount - 1` samples, so that a burst at the start does not count as a high rate.
+// Measures a per-second rate over a sliding window of samples, as Kafka's quota metrics do. The window always counts as
+// at least `sampleCount - 1` samples long. Otherwise a small burst right after the start would look like a very high
+// rate.
 
 export class QuotaRate {
   readonly #sampleCount: number;

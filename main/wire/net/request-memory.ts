@@ -1,6 +1,6 @@
-// `queued.max.request.bytes`: limits the memory held by requests across all connections of a listener. As in Kafka's
-// memory pool, a request of any size may start while any memory remains. After that, no new request starts until memory
-// is released.
+// Limits the memory held by requests across all connections of a listener (`queued.max.request.bytes`). As in Kafka's
+// memory pool, a request of any size is read as long as some memory is free. Once the limit is reached, reading pauses
+// until memory is released.
 
 export class RequestMemoryLimiter {
   /** The memory limit in bytes, or −1 for no limit. */

@@ -1,12 +1,12 @@
-// A hook for observing requests as they are served. Usually no tap is installed, and it costs one comparison per
-// request.
+// A hook (a "tap") for observing requests as they are served. While no tap is installed, the hook costs only one
+// comparison per request.
 
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { OpenedRequest, RequestSource } from './router.ts';
 
 /**
- * Callbacks that observe the progress of one request. If the connection closes before the response is sent,
- * `RequestTap.closed` is called instead of the remaining callbacks.
+ * Callbacks that observe the progress of one request. If the connection closes first, the remaining callbacks are
+ * skipped and `RequestTap.closed` is called.
  */
 export type RequestTrace = {
   /** Called when the handler returns a promise, which means that the response is delayed. */
@@ -18,7 +18,10 @@ export type RequestTrace = {
 };
 
 export type RequestTap = {
-  /** Called before the handler, which may modify the request's records in place. Returns null to skip this request. */
+  /**
+   * Called before the handler runs, so the request's records are still unmodified. Returns the callbacks for this
+   * request, or null to leave it unobserved.
+   */
   begin(request: OpenedRequest): RequestTrace | null;
   /** Called for a frame that cannot be served. Its connection is then closed. */
   refused(frame: Buffer, source: RequestSource): void;

@@ -1,5 +1,5 @@
-// Size limits for responses, by API, and consistency checks on their contents. Code that reads a response can rely on
-// these checks having passed.
+// The checks that a client applies to every response: a size limit per API, and valid partition indexes in Metadata
+// responses.
 
 import { ApiKey } from '../protocol/api-keys.ts';
 import type { MetadataResponse } from '../protocol/messages/metadata.ts';
@@ -7,16 +7,13 @@ import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { Api } from '../protocol/schema.ts';
 
 const mebibyte = 1024 * 1024;
-/**
- * Limit for responses that contain no large lists, such as those of the login. A peer that sends more is not speaking
- * Kafka.
- */
+/** The size limit for responses that are always small, such as SaslHandshake and Heartbeat. */
 const shortBytesMax = mebibyte;
-/** Limit for responses that grow with the cluster: 200,000 partitions take about 20 MiB. */
+/** The size limit for responses that grow with the cluster, such as Metadata. 200,000 partitions take about 20 MiB. */
 const listBytesMax = 128 * mebibyte;
 /**
- * Limit for responses that carry records. A fetch can return one batch beyond the requested size, and brokers accept
- * requests of up to 100 MiB by default.
+ * The size limit for responses that carry records. A fetch can exceed the requested size by one batch, and by default a
+ * batch can be as large as a 100 MiB request.
  */
 const dataBytesMax = 256 * mebibyte;
 

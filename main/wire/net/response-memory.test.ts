@@ -9,7 +9,7 @@ function holderIn(lost: string[], name: string): ConnectionWithUnreadResponses {
   return { lose: () => void lost.push(name) };
 }
 
-test('closes the connection that has gone longest without reading when unread responses exceed 128 MiB', () => {
+test('when unread responses exceed 128 MiB, closes the connection that has been stalled the longest', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
@@ -20,14 +20,14 @@ test('closes the connection that has gone longest without reading when unread re
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);
   expect(lost).toEqual([]);
-  // Client `a` reads its response and sends another request, so client `b` has now gone longest without reading.
+  // Client `a` reads its response and gets a new one, so client `b` has now been stalled the longest.
   memory.hold(a, 0);
   memory.hold(a, 60 * mebibyte);
   memory.hold(c, 60 * mebibyte);
   expect(lost).toEqual(['b']);
 });
 
-test('allows a single response above the memory limit, and allows fewer record bytes per response as memory fills', () => {
+test('keeps a connection whose only response exceeds the memory limit, and shrinks the record budget until it is read', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

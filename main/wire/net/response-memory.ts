@@ -2,28 +2,27 @@
 // limit, a client that sends requests and never reads would exhaust the node's memory.
 //
 // As memory fills, each fetch response gets fewer records, and clients fetch the rest later. Other responses cannot be
-// shortened, so when the limit is exceeded the connection that has gone longest without draining is closed.
+// shortened. If they exceed the limit, the connection that has been stalled the longest is closed.
 
 const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */
 const share = 1 / 4;
 /**
- * The minimum number of record bytes allowed in a response, so that clients that are reading their responses keep
- * making progress when memory is full.
+ * A response may always contain at least this many record bytes. This lets well-behaved clients make progress even when
+ * response memory is full.
  */
 const recordBytesMin = 64 * 1024;
 
-/** A connection with unread responses. */
+/** `lose` closes the connection in order to free the memory of its unread responses. */
 export type ConnectionWithUnreadResponses = { lose(): void };
 
 export class ResponseMemoryLimiter {
-  /** Unread bytes per connection. The connection that has gone longest without draining comes first. */
+  /** The unread bytes of each connection. The connection that has been stalled the longest comes first. */
   readonly #holders = new Map<ConnectionWithUnreadResponses, number>();
   #heldBytes = 0;
 
   /**
-   * The number of record bytes that one response may contain now. A single batch that exceeds this limit is still sent,
-   * on its own.
+   * The number of record bytes that one response may contain now. If the first batch alone is larger, it is still sent.
    */
   get recordBudgetBytes(): number {
     return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * share));
@@ -36,7 +35,7 @@ export class ResponseMemoryLimiter {
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
-      // Never close the connection that is being updated, because its client has not had time to read the new response.
+      // Stop if the next connection to close is `holder` itself. Its client has not had time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
       first.lose();

@@ -1,24 +1,22 @@
-// An entry in the handler table: the served versions of an API, its listeners and its handler. The ApiVersions response
-// and the protocol table in the docs are computed from the routes.
+// A route connects an API to its handler, and states the versions and listeners on which the API is served. The
+// ApiVersions response and the protocol table in the docs are computed from the routes.
 
 import { assert } from '../../core/assert.ts';
 import type { Api, Writable } from '../protocol/schema.ts';
 import type { Handler, ListenerKind } from './handler.ts';
 
 export type RouteOptions = {
-  /**
-   * The lowest version served. By default, `minVersion` and `maxVersion` cover every version that the API defines,
-   * except an unstable latest version.
-   */
+  /** The range of versions served. It defaults to all stable versions of the API. */
   readonly minVersion?: number;
   readonly maxVersion?: number;
   /** The listeners that serve the API. Defaults to the listeners on which Kafka serves it. */
   readonly listeners?: readonly ListenerKind[];
   /**
-   * Lets a request start before earlier pipelined requests on the same connection have completed. Kafka guarantees
-   * ordering, so use this only for handlers that take effect synchronously when called, such as the append in Produce.
-   * All other requests start after every earlier request has completed, as in Kafka. Responses are sent in request
-   * order either way.
+   * If true, several requests of this API can be in progress on one connection at the same time. Use it only for a
+   * handler that takes effect synchronously, such as the log append in Produce, because Kafka guarantees that requests
+   * take effect in order.
+   *
+   * Any other request waits until all earlier requests have completed. Responses are always sent in request order.
    */
   readonly isPipelined?: boolean;
 };
@@ -66,7 +64,8 @@ export function listAdvertisedVersions(routes: readonly Route[], listener: Liste
     .filter((each) => each.listeners.includes(listener))
     .map((each) => ({
       apiKey: each.api.key,
-      // Advertise Produce version 0 without accepting it: otherwise librdkafka assumes that compression is unsupported.
+      // Advertise Produce from version 0, although versions 0 to 2 are rejected. Otherwise librdkafka assumes that
+      // compression is unsupported.
       minVersion: each.api.key === produceKey ? 0 : each.minVersion,
       maxVersion: each.maxVersion,
     }))

@@ -82,8 +82,8 @@ export class Router {
   }
 
   /**
-   * Finds the route and decodes the request. For an unsupported version of ApiVersions it returns an encoded version 0
-   * response instead. Throws RequestRefused for any other request that cannot be served.
+   * Finds the route for a frame and decodes the request. Throws RequestRefused if the request cannot be served. One
+   * exception is an ApiVersions request of an unsupported version, for which it returns the encoded error response.
    */
   open(frame: Buffer, source: RequestSource, receivedMs: number): OpenedRequest | EncodedChunks {
     if (frame.length < headerBytesMin) {
@@ -119,7 +119,10 @@ export class Router {
     return encodeResponse(route.api, context.apiVersion, context.correlationId, response as object);
   }
 
-  /** Serves a frame that arrived in an Envelope. Returns the response with its header but without the length prefix. */
+  /**
+   * Serves a request that was forwarded in an Envelope. Returns the response with its header but without the length
+   * prefix, or null if the handler sends no response.
+   */
   async answer(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
     const opened = this.open(frame, source, receivedMs);
     let encoded: EncodedChunks;

@@ -97,7 +97,7 @@ describe('RpcClient on a simulated network', () => {
     expect(server.server.counters.connectionsOpen).toBe(0);
   });
 
-  it('honors a short timeout queued behind a long one', async () => {
+  it('times out a request on schedule even if an earlier request has a longer timeout', async () => {
     const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
     client.send(heartbeatApi, beat, { timeoutMs: 10_000 }).catch(() => undefined);
