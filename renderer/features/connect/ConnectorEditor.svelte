@@ -62,8 +62,8 @@
   const changeCount = $derived(Object.keys(draft.changes).length);
 
   /**
-   * The reason why the Save button is disabled, or null if it is enabled. The button stays enabled if the validation
-   * request itself failed, because Connect validates the config again on saving.
+   * The reason why the dialog's submit button is disabled, or null if it is enabled. The button stays enabled if the
+   * validation request itself failed, because Connect validates the config again on saving.
    */
   const obstacle = $derived.by(() => {
     if (draft.problem !== null) return `Correct the JSON: ${draft.problem}.`;

@@ -19,8 +19,8 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 ]);
 
 /**
- * Whether an event is routine and may be collapsed. Minor events are routine. So are the events of cluster startup (up
- * to `readyWallMs`), such as the first elections. Failures are never routine.
+ * Whether an event is routine and may be collapsed. Minor events are routine, and so are the events of cluster startup
+ * (before `readyWallMs`). Failures and the kinds in `alwaysShown` never are.
  */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
