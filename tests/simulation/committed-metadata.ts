@@ -21,7 +21,10 @@ export class CommittedMetadata {
     this.#report = report;
   }
 
-  /** Collects the batches on a node's disk that lie below that node's own high watermark. */
+  /**
+   * Stores the batches on a node's disk that are below that node's high watermark. Reports a violation if one differs
+   * from the batch already stored for its offset.
+   */
   collect(broker: number, disk: SimulatedDisk, highWatermark: number): void {
     for (const batch of batchesOn(disk)) {
       const { baseOffset, nextOffset, crc, partitionLeaderEpoch } = batch;
@@ -45,8 +48,8 @@ export class CommittedMetadata {
   }
 
   /**
-   * Checks that no two committed batches overlap, and that consecutive voter sets differ by at most one voter. Voter
-   * sets are not compared across offsets that were trimmed before they could be collected.
+   * Checks that no two committed batches overlap, and that consecutive voter sets differ by at most one voter. If the
+   * log was trimmed before some batches were collected, the voter sets on either side of the gap are not compared.
    */
   check(): void {
     let before: { readonly offset: number; readonly voters: Voters } | null = null;
@@ -74,7 +77,10 @@ function* batchesOn(disk: SimulatedDisk): Generator<RecordBatch> {
   for (const [, file] of logs) if (file.kind === 'file') yield* iterateBatches(file.contents());
 }
 
-/** Identifies voters by id and directory, because the same id on a different disk is a different voter. */
+/**
+ * Returns the voters in a batch's voters record, or null if it has none. Each voter is `id:directoryId`, because a node
+ * with a new disk is a different voter.
+ */
 function votersIn(batch: RecordBatch): Voters | null {
   if (!batch.isControl) return null;
   const { voters } = readControlBatch(batch);

@@ -1,4 +1,5 @@
-// Fault plans. A plan is plain data generated from a seed, so it can be printed, shrunk and run again.
+// Generates the plan of faults for a simulated run from its seed. A plan is plain data, so it can be printed, shrunk
+// and run again.
 
 import type { JournalKind } from '../../main/core/journal.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -11,7 +12,7 @@ export type FaultKind =
   | 'new-disk' // The node restarts with an empty disk, as a different voter (KIP-853).
   | 'blackout' // All nodes lose power at once.
   | 'quorum-loss' // Kills enough nodes that the rest have no majority.
-  | 'away' // Kills a node for so long that the metadata log may be trimmed past the node's log end offset.
+  | 'away' // Kills a node for so long that it may need a metadata snapshot to catch up.
   | 'freeze'
   | 'stop' // A controlled shutdown.
   | 'stop-all' // A controlled shutdown of all brokers at once.
@@ -20,27 +21,33 @@ export type FaultKind =
   | 'lone-leader' // Isolates the leader of the topic named `ledger`.
   | 'cut' // Cuts one direction of the link to one other broker.
   | 'cut-clients' // Cuts a broker off from all clients, in both directions.
-  | 'lose-answers' // Client requests arrive but responses do not. Then the connections break.
+  | 'lose-answers' // Drops a broker's responses to clients, and then breaks those connections.
   | 'slow-network'
   | 'drop-connections'
   | 'disk-full'
   | 'disk-error'
   | 'slow-disk'
   | 'no-descriptors' // No more files can be opened.
-  | 'directory-fails' // One of two log directories fails. The broker restarts after the repair.
+  | 'directory-fails' // One of two log directories fails. When the fault ends, the broker is restarted.
   | 'skew-clock'
-  | 'split-decision'; // Kills a transaction coordinator after it has logged a commit or abort decision that an isolated follower has not received.
+  | 'split-decision'; // Kills a transaction coordinator during EndTxn, while one of its followers is cut off.
 
 /**
- * Events that can trigger a fault but appear in no broker's journal: a broker has started, a client sends EndTxn to a
- * coordinator, a leader has responded to DeleteRecords, a voter removal is sent to the quorum leader, or a broker has
- * sent one of the requests in `requestTriggers`.
+ * Events that can trigger a fault, in addition to the events in the brokers' journals:
+ * - `broker.running`: a broker has started.
+ * - `transaction.ending`: a client sends EndTxn.
+ * - `records.deleted`: a client has received a successful DeleteRecords response.
+ * - `voter.leaving`: a client sends RemoveRaftVoter to the quorum leader.
+ * - `RequestTrigger`: a broker has sent one of the requests in `requestTriggers`.
  */
 export type TriggerEvent =
   'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | RequestTrigger;
 export type RequestTrigger = (typeof requestTriggers)[number];
 
-/** Rare inter-broker requests that are in flight too briefly for a randomly timed fault to hit them. */
+/**
+ * Inter-broker requests that can trigger a fault. They are so rare and brief that a randomly timed fault would seldom
+ * hit one.
+ */
 export const requestTriggers = [
   'WriteTxnMarkers.sent',
   'AlterPartition.sent',
@@ -49,15 +56,18 @@ export const requestTriggers = [
 ] as const;
 
 export type PlannedFault = {
-  /** The time since the start of the episode. */
+  /**
+   * When the fault starts, relative to the start of its episode (a group of faults that is followed by a full
+   * recovery).
+   */
   readonly atMs: number;
   readonly forMs: number;
   readonly kind: FaultKind;
   readonly broker: number;
   readonly other: number;
   /**
-   * If set, the fault waits for the first event of this kind after `atMs`, and hits the broker on which the event
-   * occurs.
+   * The event that triggers the fault, or null if it simply starts at `atMs`. A triggered fault waits for the first
+   * such event after `atMs`, and hits the broker where the event occurred.
    */
   readonly on: JournalKind | TriggerEvent | null;
   /** The delay between the triggering event and the fault. */
@@ -81,7 +91,10 @@ export type FaultPlan = {
    * real quartz clock.
    */
   readonly clockRates: readonly number[];
-  /** After each episode, all faults are cleared and the cluster must recover fully. */
+  /**
+   * Groups of faults that run one after another. After each group, all faults are cleared and the cluster must recover
+   * fully.
+   */
   readonly episodes: readonly FaultEpisode[];
   readonly hasBlackout: boolean;
   readonly hasTwoDirectories: boolean;
@@ -89,11 +102,11 @@ export type FaultPlan = {
   readonly hasSlowMoves: boolean;
   readonly voters: VoterChangeMode;
   /**
-   * If true, the client that changes voters pauses after a slow change until the cluster has recovered. Otherwise its
-   * next change could overwrite a deposed leader's wrong voter set and hide the bug.
+   * If true, voter changes pause after a slow voter removal until the cluster has recovered. Without the pause, the
+   * next change could correct a wrong voter set before the checks see it.
    */
   readonly isVoterAdminPatient: boolean;
-  /** Optional topics (see side-topics.ts) that this run needs in addition to the randomly drawn ones. */
+  /** The optional topics (see side-topics.ts) that the planned faults need. The run may add others at random. */
   readonly sideTopics: readonly string[];
   /** Faults applied one at a time after the episodes, each to a fully recovered cluster. */
   readonly exercises: FaultEpisode;
@@ -124,7 +137,8 @@ const usualKinds: readonly FaultKind[] = [
 ];
 
 /**
- * The journal events that can trigger a fault. A fault right after one of these events is most likely to expose a bug.
+ * The journal events that can trigger a fault. Bugs are most likely to show when a fault follows one of them
+ * immediately.
  */
 const triggers: readonly JournalKind[] = [
   'quorum.voteAnswered',
@@ -233,7 +247,8 @@ function planExercises(
 }
 
 function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
-  // An acknowledged record is on at least two disks, so only one broker per episode may lose its unsynced data.
+  // All power losses in this episode hit the same broker. An acknowledged record may be on only two disks, so losing
+  // unsynced data on two brokers could destroy it.
   const fragile = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
   const faults = Array.from({ length: faultCount }, (): PlannedFault => {
@@ -242,7 +257,7 @@ function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
     const other = 1 + ((broker + random.below(Math.max(1, brokerCount - 1))) % brokerCount);
     const on =
       triggerable.has(kind) && random.below(3) === 0 ? (triggers[random.below(triggers.length)] ?? null) : null;
-    // Short faults matter as much as long ones, because a broker can restart before the others notice that it was gone.
+    // Make half of the faults short, to cover a broker that returns before the others have noticed its absence.
     const forMs = random.below(2) === 0 ? random.below(300) : random.below(faultMsMax);
     return { atMs: random.below(episodeMsMax), forMs, kind, broker, other, on };
   });
@@ -256,8 +271,8 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
 }
 
 /**
- * Plans a controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker
- * that the restart removed must not reappear.
+ * Plans a controlled shutdown and restart of a broker, followed by a power loss. The restart deletes the clean shutdown
+ * marker, and the power loss must not bring it back.
  */
 function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
@@ -306,8 +321,8 @@ function atVoterChanges(
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {
-    // Replace the disk of the broker that also loses power, if there is one, because a record with two copies survives
-    // data loss on only one disk.
+    // If the episode has a power loss, replace the disk of that same broker. Losing data on two brokers could destroy
+    // both copies of an acknowledged record.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...large(random, 'new-disk', brokerCount, 1500), broker }];
   }

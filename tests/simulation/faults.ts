@@ -21,8 +21,8 @@ const slowDelay = { minMs: 20, maxMs: 250 };
 const slowSyncMs = 150;
 const skewMsMax = 120_000;
 /**
- * The delay before a `split-decision` fault kills the coordinator. It lets the transaction's decision reach the
- * connected followers, but is too short for any timeout to fire.
+ * How long a `split-decision` fault waits between cutting off a follower and killing the transaction coordinator. This
+ * is enough for the commit or abort decision to reach the other followers, but not for any timeout to fire.
  */
 const splitMs = 12;
 
@@ -46,7 +46,6 @@ export class FaultApplier {
     this.#options = options;
   }
 
-  /** The number of faults applied so far. */
   get count(): number {
     return this.#count;
   }
@@ -83,12 +82,13 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // Only one broker's disk may lose unsynced data, so a power loss is triggered only by an event on the broker that
-      // it was planned for.
+      // Unlike other faults, a power loss never moves to another broker, because only the planned broker may lose
+      // unsynced data. Keep waiting for an event on that broker.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;
-      // Schedule the fault after the triggering event, so that the event's writes and sends have happened.
+      // Apply the fault from a timer, even with no delay, so that the broker first finishes the writes and sends of the
+      // triggering event.
       const act = (): void => this.#apply({ ...fault, broker, other: other ?? this.#otherThan(broker, fault) });
       this.#timers.push(world.at(world.nowMs + (fault.delayMs ?? 0), act));
     }
@@ -156,7 +156,7 @@ export class FaultApplier {
           for (const id of brokers.ids) brokers.ensureStarted(id);
         };
       case 'quorum-loss': {
-        // Kill `broker` and the next ones, wrapping around, until the rest have no majority.
+        // Kill at least half of the nodes, starting at `broker`, so that the rest have no majority.
         const gone = Array.from({ length: Math.ceil(brokers.ids.length / 2) }, (_, index) => {
           return brokers.ids[(broker - 1 + index) % brokers.ids.length] ?? broker;
         });
@@ -250,7 +250,10 @@ export class FaultApplier {
     }
   }
 
-  /** A running broker never brings a failed directory back online, so stop it and let it be restarted. */
+  /**
+   * Stops the broker if one of its log directories has failed, because only a restart brings the directory back online.
+   * The caller starts the broker again.
+   */
   #restartIfDirectoryFailed(broker: number): void {
     if (this.#withoutDirectory.delete(broker)) this.#options.brokers.stop(broker);
   }

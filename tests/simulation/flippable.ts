@@ -1,6 +1,6 @@
-// Decides where a flipped bit in unsynced data can be detected. Kafka's batch checksum does not cover the base offset
-// or the leader epoch, and text files such as checkpoints have no checksum, so neither Kafka nor Highwater could detect
-// flips there.
+// Decides whether a broker could detect a flipped bit at a given file position, so that the simulation corrupts only
+// such positions. Neither Kafka nor Highwater can detect a flip in a batch's base offset or leader epoch, or in a text
+// file, because no checksum covers them.
 
 import { logOverheadBytes } from '../../main/wire/records/record-batch.ts';
 
@@ -10,8 +10,8 @@ const epochBytes = 4;
 export function isBitFlipDetectable(name: string, bytes: Buffer, at: number): boolean {
   if (/\.(index|timeindex|txnindex)$/.test(name)) return true;
   if (!name.endsWith('.log')) return false;
-  // Walk through the batches by their length fields. If an earlier flip corrupted a length, the broker reads nothing
-  // after that batch.
+  // Find the batch that contains position `at`. If an earlier batch already has a corrupt length, recovery discards
+  // everything after it, so any flip there is allowed.
   for (let start = 0; start + logOverheadBytes + epochBytes <= bytes.length;) {
     const end = start + logOverheadBytes + bytes.readInt32BE(start + offsetBytes);
     if (end <= start + logOverheadBytes) return true;

@@ -43,23 +43,33 @@ export class HistoryRecorder {
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
-   * Cases in which an idempotent producer's expected sequence number was rejected. This is not a violation: Kafka's
-   * producer snapshots keep only the last batch per producer, so a restarted leader may not recognize a retried batch.
+   * One entry per batch of an idempotent producer that failed with a non-retriable error, such as
+   * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone is not a violation. Kafka's producer snapshots keep only each producer's
+   * last batch, so a restarted leader may not recognize a retry.
    */
   readonly refusedSequences: string[] = [];
-  /** The consumers whose position is now out of range, although the records before it were once served as committed. */
+  /**
+   * Consumer positions that got OFFSET_OUT_OF_RANGE although they are not below the log start offset. The leader has
+   * lost records that the consumer had already read.
+   */
   readonly lostPositions: { topic: string; partition: number; offset: number; message: string }[] = [];
   readonly #highWatermarks = new Map<string, number>();
   readonly uncleanTopics: string[] = [];
-  /** Descriptions of records from a deleted topic that a broker served under the id of the recreated topic. */
+  /**
+   * One message for each time that a fetch from a recreated topic returned a record of the deleted topic with the same
+   * name.
+   */
   readonly ghosts: string[] = [];
-  /** Notifies the cluster-level checks of each acknowledgement as it happens. */
+  /** Called for each acknowledged record, so that the run can check the ISR size at that moment. */
   onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
     () => undefined;
   /** Called when a client asks a coordinator to end a transaction. */
   onEnding: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
-  /** Batches that were rejected as out of order although they were next in sequence, and may already be in the log. */
+  /**
+   * Batches that failed with OUT_OF_ORDER_SEQUENCE_NUMBER although all earlier batches were acknowledged. The final
+   * checks test whether the leader should have recognized them as duplicates.
+   */
   readonly refusedBatches: OutOfOrderBatch[] = [];
   readonly #nowMs: () => number;
   readonly #note: (actor: string, text: string) => void;
@@ -136,7 +146,7 @@ export class HistoryRecorder {
     this.#note('trimmer', `${answer.topic}-${answer.partition} begins at ${answer.lowWatermark} now`);
   }
 
-  /** Adds a history event for a producer epoch that the coordinator assigned to a transactional id. */
+  /** Adds the producer id and epoch that the transaction coordinator has assigned to the history. */
   epochGiven(answer: EpochAnswer): void {
     this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...answer });
     const { producer, producerId, producerEpoch } = answer;
@@ -191,7 +201,10 @@ export class HistoryRecorder {
   }
 }
 
-/** Returns the data records from `fromOffset` onward, identified by the producer name and number in their values. */
+/**
+ * Returns the non-control records from `fromOffset` onward. Each is identified by the producer name and record number
+ * that its value contains.
+ */
 export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
   const records: StoredRecord[] = [];
   for (const batch of batches) {

@@ -91,7 +91,7 @@ class CaseBlindCluster {
 }
 
 it(
-  'keeps topics Orders and orders separate across a kill of all brokers and the deletion of one',
+  'the topics Orders and orders stay separate after all brokers are killed, and after Orders is deleted',
   async () => {
     const cluster = new CaseBlindCluster();
     await cluster.start();

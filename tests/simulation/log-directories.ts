@@ -22,7 +22,7 @@ export function* listPartitionDirectories(disk: SimulatedDisk): Generator<[name:
   }
 }
 
-/** Whether the replica exists only in a failed directory. A replica that was since recreated elsewhere is online. */
+/** Whether the replica's only directory on this disk is inside a failed log directory. */
 export function isReplicaOffline(disk: SimulatedDisk, name: string): boolean {
   const { fault, faultUnder } = disk;
   if (fault === null || faultUnder === null || disk.find(`${faultUnder}/${name}`) === null) return false;

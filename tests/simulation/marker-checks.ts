@@ -1,5 +1,6 @@
-// Checks the transaction markers in the final logs on disk. Each marker must correspond to a commit or abort decision
-// in the coordinator's log, and consecutive transactions of a producer must be separated by the marker of the first.
+// Checks the transaction markers in the logs on disk at the end of a run. Each marker must match a commit or abort
+// decision in `__transaction_state`. Each transaction must end with its marker before the same producer's next
+// transaction starts.
 
 import { transactionStates } from '../../main/broker/coordinators/transaction/transaction-metadata.ts';
 import { transactionCoordinatorRecords } from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
@@ -18,8 +19,8 @@ type Report = (rule: string, message: string) => void;
 
 const decisionTopic = '__transaction_state';
 /**
- * Identifies a coordinator's decision to commit or abort. With transaction version 2, each transaction has its own
- * producer epoch and thus its own key. With version 1, equal decisions in one epoch share a key.
+ * The map key of a coordinator's commit or abort decision. With transaction version 2, the key is unique, because every
+ * transaction has its own producer epoch. With version 1, all commits in an epoch share one key, as do all aborts.
  */
 const decisionKey = (producerId: number, epoch: number, type: string): string => `${producerId} ${epoch} ${type}`;
 
@@ -39,8 +40,8 @@ export function checkTransactionMarkers(
 }
 
 /**
- * Adds each commit or abort decision in the batches to `decisions`, with the earliest coordinator epoch in which it was
- * made.
+ * Reads the PrepareCommit and PrepareAbort records in the batches. Maps each decision's key to the earliest coordinator
+ * epoch in which it was logged.
  */
 function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, number>): void {
   for (const batch of batches) {
@@ -58,8 +59,7 @@ function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, nu
 }
 
 /**
- * Checks each marker against the coordinator's decisions. A coordinator may write the marker for a decision from an
- * earlier coordinator epoch, but never from a later one.
+ * Checks that each marker has a matching commit or abort decision, logged no later than the marker's coordinator epoch.
  */
 function checkDecisions(
   name: string,
@@ -90,8 +90,8 @@ function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, Tran
 }
 
 /**
- * Checks that a producer's records between two markers belong to one transaction, and that the second marker matches
- * that transaction's outcome.
+ * Checks that a marker separates each producer's consecutive transactions, and that it matches the outcome that the
+ * client saw.
  */
 function checkRuns(
   name: string,

@@ -1,6 +1,6 @@
-// Reconstructs the state of every partition over time from the metadata log on disk. Each metadata record gets the time
-// at which the high watermark passed it. The history checker thus knows the ISR at any time without relying on the
-// engine.
+// Reconstructs each partition's leader and ISR over time from the metadata log on disk. A change takes effect when the
+// log's high watermark passes its record. The checks thus know the ISR at any time without trusting the brokers' own
+// state.
 
 import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/protocol/metadata-record-frame.ts';
 import { iterateBatches } from '../../main/wire/records/record-batch.ts';
@@ -17,7 +17,7 @@ type Known = {
   inSync: readonly number[];
   eligible: readonly number[];
   replicas: readonly number[];
-  /** The partition's replicas at the last time when no reassignment was in progress. */
+  /** The partition's replicas, not counting any reassignment that is still in progress. */
   settled: readonly number[];
   isMoving: boolean;
 };
@@ -63,9 +63,11 @@ export class PartitionStateHistory {
   }
 
   /**
-   * Returns the ISR changes and broker registrations in log order, each with a distinct time that preserves this order.
-   * `hasty` lists the reassignments that completed too early: before the new replicas were in sync, or by shrinking the
-   * replica set while a remaining replica was out of sync.
+   * Replays the collected records in log order, and gives each result a strictly later time than the one before.
+   * Returns:
+   * - `inSync`: a partition's leader and ISR after each of its changes.
+   * - `registrations`: the broker registrations.
+   * - `hasty`: the reassignments that completed before the required replicas were in sync (see `hasArrived`).
    */
   read(): { readonly inSync: IsrSnapshot[]; readonly registrations: Registration[]; readonly hasty: string[] } {
     const state: Partitions = { names: new Map(), partitions: new Map() };
@@ -74,8 +76,8 @@ export class PartitionStateHistory {
     const hasty: string[] = [];
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
-      // Apply broker registrations first. A batch is atomic, but the partition changes that a registration causes
-      // precede the registration within the batch.
+      // Move broker registrations to the front of their batch. The controller writes a registration after the partition
+      // changes that it causes, but the history needs the cause first.
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {
@@ -136,8 +138,8 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
   known.inSync = isr ?? known.inSync;
   known.eligible = eligibleLeaderReplicas ?? known.eligible;
   known.replicas = replicas ?? known.replicas;
-  // A null list means unchanged. A PartitionChangeRecord that changes a reassignment sets both `addingReplicas` and
-  // `removingReplicas`.
+  // If both lists are null, the record leaves the reassignment unchanged. A record that changes it always sets both
+  // lists.
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }

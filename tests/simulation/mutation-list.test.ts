@@ -1,4 +1,5 @@
-// Each mutation's `from` text must occur exactly once in its file, or the mutation cannot be applied.
+// Checks that `npm run mutations` can still apply its deliberate bugs: each one's `from` text must occur exactly once
+// in its file.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

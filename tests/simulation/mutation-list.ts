@@ -1,5 +1,5 @@
-// The deliberate bugs of `npm run mutations`. Each replaces a text that occurs exactly once in its file, which
-// mutation-list.test.ts verifies.
+// The deliberate bugs that `npm run mutations` injects. Each replaces the text `from` with `to` in one source file.
+// mutation-list.test.ts verifies that `from` occurs there exactly once.
 
 export type SourceMutation = {
   readonly name: string;

@@ -11,7 +11,7 @@ type TopicLayout = {
 };
 
 export type OutageLayout = {
-  /** The first `voterCount` brokers are also the voters. */
+  /** The first `voterCount` brokers are also the voters of the metadata quorum. */
   readonly brokers: readonly { readonly id: number; readonly rack: string }[];
   readonly voterCount: number;
   /**

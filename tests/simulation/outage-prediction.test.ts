@@ -9,8 +9,8 @@ import { OutageTrial } from './outage-trial.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 
 /**
- * The seeds that run by default. Seed 2 covers both causes of stopped consumer groups, seed 4 covers a lost quorum, and
- * seed 8 covers ELR and unclean elections.
+ * The seeds that run by default. In seed 2, consumer groups stop because of an unavailable coordinator and because of
+ * an offline partition. Seed 4 loses the quorum, and seed 8 covers ELR and unclean elections.
  */
 const defaultSeeds = [2, 4, 8];
 const seedCount = Number(process.env['HIGHWATER_OUTAGE_SEEDS'] ?? 0);
@@ -37,8 +37,8 @@ it.each(seeds)(
     expect(prediction.unknown.reasons).toEqual([]);
     expect({ ...observed, uncleanElections }).toEqual({
       offline: prediction.offline,
-      // Exclude internal topics, because clients cannot produce to them. Offset commits and transactions show instead
-      // whether the internal topics accept writes.
+      // Exclude the internal topics, because clients cannot produce to them. The group and transaction results cover
+      // them instead.
       writesRefused: prediction.writesRefused.filter((name) => !name.startsWith('__')),
       uncleanElections: prediction.uncleanElections,
       groupsStopped: prediction.groupsStopped,

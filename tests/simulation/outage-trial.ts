@@ -23,8 +23,8 @@ import type { OutageLayout } from './outage-layout.ts';
 const settleMs = 6000;
 const timeoutMs = 300;
 /**
- * The time to wait for a response. It exceeds the brokers' own timeouts, so that a request is never abandoned while it
- * could still delay the next one.
+ * How long the client waits for a response. It is longer than the brokers' own timeouts, because an abandoned request
+ * would delay the next one on its connection.
  */
 const responseTimeoutMs = 8000;
 const firstControllerPort = 19192;
@@ -80,8 +80,8 @@ export class OutageTrial {
       await this.observe();
       await cluster.world.runFor(settleMs / 2);
     }
-    // Run a third round before the outage, so that each transactional id has a producer id. Allocating one requires an
-    // active controller.
+    // Run the client operations once more, so that every transactional id has a producer id before the outage. Producer
+    // ids cannot be allocated without an active controller.
     await this.observe();
   }
 

@@ -8,11 +8,14 @@ export class QuorumTracker {
   /** The highest epoch that any node has reported. */
   epoch = 0;
   /**
-   * For each quorum leader, the last voter change that it made in its epoch. The change's voters record is at `offset`
-   * or later.
+   * The last voter change that each node made as quorum leader. `offset` is a lower bound for the offset of its voters
+   * record.
    */
   readonly #changes = new Map<number, { readonly epoch: number; readonly offset: number }>();
-  /** The voter set that each node last reported since it started. Nodes that have seen no change have no entry. */
+  /**
+   * The latest voter set of each node. A node has an entry only if it has reported a voter change since it last
+   * started.
+   */
   readonly #voters = new Map<number, readonly number[]>();
   readonly #onHighWatermark: (highWatermark: number) => void;
   readonly #onHaste: (message: string) => void;
@@ -23,7 +26,10 @@ export class QuorumTracker {
     this.#onHaste = onHaste;
   }
 
-  /** `changeCount` is the number of voter changes on the node since its previous report. */
+  /**
+   * Stores a node's report. `changeCount` is the number of voter changes that the node has applied since its previous
+   * report.
+   */
   onReport(node: number, report: QuorumReport, changeCount: number): void {
     for (let count = 0; count < changeCount; count++) this.#onVotersChanged(node, report);
     this.#last.set(node, report);

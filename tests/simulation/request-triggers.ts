@@ -14,8 +14,8 @@ const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
 ]);
 
 /**
- * The position of a request's API key, right after the length prefix. A response has the upper half of its correlation
- * id at this position, which is always 0 in a simulation.
+ * The byte position of the API key in a request frame. A response frame is never mistaken for a triggering request: it
+ * has the upper half of its correlation id there, which is always 0 in a simulation.
  */
 const keyPosition = 4;
 

@@ -38,7 +38,7 @@ export type SeedOutcome = {
   readonly seed: number;
   readonly violations: readonly InvariantViolation[];
   readonly counts: HistoryCounts;
-  /** How often an idempotent producer's expected sequence number was rejected, forcing an epoch bump. */
+  /** The number of batches of idempotent producers that failed with a non-retriable error. */
   readonly refusedSequences: number;
   readonly faultCount: number;
   readonly virtualMs: number;
@@ -62,24 +62,24 @@ const startMsMax = 30_000;
 const recoveryMsMax = 40_000;
 const episodeMs = 4000;
 /**
- * The longest wait for the trigger event of a fault that is applied alone after the episodes. The event may never
- * occur.
+ * How long to wait for a fault's trigger event, or for a broker to notice a failed log directory. Neither is certain to
+ * happen.
  */
 const momentMsMax = 3000;
 /**
- * How long to keep checking that no partition uses a failed log directory. This is more than twice a follower's maximum
- * fetch wait.
+ * How long the run keeps checking, after a failover, that no partition returns to the failed log directory. It is more
+ * than twice a follower's maximum fetch wait.
  */
 const failoverWatchMs = 800;
 /**
- * In runs that trim the metadata log, committed metadata records are collected whenever the high watermark has advanced
- * by this many offsets, before trimming deletes them.
+ * If the run trims the metadata log, its committed records must be collected before they are deleted. They are
+ * collected each time the high watermark has advanced by this many offsets.
  */
 const collectEvery = 10;
 const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
 /**
- * Disables the minimum interval between a group's assignments. As in Kafka, that interval is measured on the wall
- * clock, so a clock skew of minutes would leave a group without a new assignment for minutes.
+ * Configs for runs with clock skew. They disable the minimum interval between a group's assignments. As in Kafka, that
+ * interval uses the wall clock, so a skew could delay the next assignment by minutes.
  */
 const assignedAtOnce = { 'group.consumer.assignment.interval.ms': '0', 'group.share.assignment.interval.ms': '0' };
 /** Throttles moves between directories, so that the source log changes while it is being copied. */
@@ -252,7 +252,7 @@ class SeedRun {
     };
   }
 
-  /** Clears all faults and waits until the cluster has recovered and every client makes progress. */
+  /** Clears all faults, and waits until the cluster has recovered and the workloads make progress. */
   async #recover(): Promise<void> {
     this.#clients.rest(true);
     this.#faults.end();
@@ -271,7 +271,7 @@ class SeedRun {
     );
   }
 
-  /** Applies one fault to a healthy cluster, checks its reaction, and waits for it to recover. */
+  /** Applies one fault to a healthy cluster, checks the cluster's reaction, and waits until it has recovered. */
   async #exercise(fault: PlannedFault): Promise<void> {
     this.#faults.begin([fault]);
     await this.#settle(fault.kind, () => this.#awaitReaction(fault), recoveryMsMax);
@@ -286,7 +286,7 @@ class SeedRun {
       const unclean = this.#brokers.ids.filter((id) => !this.#brokers.hasStoppedClean(id));
       if (unclean.length > 0) this.#violation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
     } else if (kind === 'directory-fails') {
-      // A broker may never notice the failure of a directory that it is not using.
+      // Wait with a timeout, because a broker does not notice the failure of a log directory that it is not using.
       await this.#clients.until(
         () => this.#faults.hasOfflineDirectory(broker) || this.#world.nowMs > startMs + momentMsMax,
       );
@@ -299,13 +299,14 @@ class SeedRun {
   }
 
   /**
-   * Checks that other brokers take over the partitions in a failed directory, and that those replicas do not return.
+   * Checks that the replicas in a failed log directory lose their leaderships and leave their ISRs, and do not regain
+   * them.
    */
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // Track which brokers have reported the failover. A lagging broker may still report the old leader and ISR, but a
-    // broker that has reported the failover must not return to them.
+    // The brokers whose metadata has shown the failover. Other brokers may still show the old leader and ISR, but these
+    // must never show them again.
     const knowing = new Set<number>();
     for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
       if (dependent === null) knowing.add(by);
@@ -319,7 +320,10 @@ class SeedRun {
     }
   }
 
-  /** Returns the ISR history, and the registrations of brokers that had shut down uncleanly. */
+  /**
+   * Returns the ISR history, the broker registrations that followed an unclean shutdown, and the reassignments that
+   * completed too early.
+   */
   #readMetadata(): Pick<ClientHistory, 'inSync'> & {
     readonly uncleanEnds: readonly UncleanShutdown[];
     readonly hasty: string[];
@@ -356,8 +360,8 @@ class SeedRun {
   }
 
   /**
-   * Checks the batches that were rejected as out of order. A leader that has not restarted or truncated remembers a
-   * producer's last five batches, so it must treat the retry of a batch that is in the log as a duplicate.
+   * Reports each batch that a leader rejected as out of order although it is in the log. The leader should have
+   * recognized the retry as a duplicate, unless it has restarted or truncated since the batch was first sent.
    */
   #checkRefused(): void {
     for (const { producer, number, topic, partition, leader, firstSentMs } of this.#history.refusedBatches) {
@@ -370,8 +374,8 @@ class SeedRun {
   }
 
   /**
-   * Checks the consumers whose position went out of range. The records before the position were once served as
-   * committed, so this is a violation unless the injected faults permit losing them.
+   * Reports each consumer position that went out of range because committed records were lost. It skips losses that
+   * Kafka would also suffer under the injected faults.
    */
   #checkPositions(): void {
     for (const { topic, partition, offset, message } of this.#history.lostPositions) {
@@ -389,8 +393,8 @@ class SeedRun {
 
   async #finish(): Promise<void> {
     const world = this.#world;
-    // Find the workloads whose topics may have lost records with a disk. Kafka guarantees nothing for transactions
-    // whose state was lost, so the checks skip them.
+    // Find the workloads whose topics may have legitimately lost records, for example in a power loss. The checks do
+    // not expect those workloads to finish.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLostRecords(topic, facts);
     const isCopyingLost = copierTopics.some(mayHave);
@@ -408,8 +412,8 @@ class SeedRun {
       ...(await this.#settle('reading back', () => this.#clients.readBack(isCopyingLost), recoveryMsMax)),
     );
     const disks = new Map(this.#brokers.ids.map((id) => [id, world.disk(id)]));
-    // Check the transaction markers only if __transaction_state is intact, because a marker can outlive a commit or
-    // abort decision that was lost with the disks.
+    // Skip the marker check if `__transaction_state` may have lost records, because a valid marker could then have no
+    // matching commit or abort decision.
     if (!mayHave('__transaction_state')) {
       checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
     }

@@ -1,6 +1,8 @@
-// `npm run simulate -- --seeds 1..200` runs a range of seeds and prints the violations of those that fail. `--seeds
-// 8,11,42..45` runs a list, and `--seeds found` runs the seeds that once failed. `--seed 7 --trace` prints one seed's
-// journal, and `--shrink` reduces its plan to the fewest faults that still fail.
+// The command line of the simulator, `npm run simulate -- OPTIONS`:
+// - `--seeds 1..200` or `--seeds 8,11,42..45` runs these seeds and prints their violations.
+// - `--seeds found` runs the seeds that once failed.
+// - `--seed 7 --trace` prints the journal of one seed.
+// - `--seed 7 --shrink` removes faults from the seed's plan for as long as it still fails.
 
 import { parseArgs } from 'node:util';
 import { NodeStopped } from '../../main/runtime/simulated/node-life.ts';
@@ -21,7 +23,7 @@ const { values } = parseArgs({
 
 const strayErrors: string[] = [];
 process.on('unhandledRejection', (error) => {
-  // Pending code of a stopped node throws NodeStopped when it resumes, which is expected.
+  // NodeStopped is expected. It is thrown when an async function resumes after its simulated node has stopped.
   if (error instanceof NodeStopped) return;
   strayErrors.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });

@@ -4,12 +4,11 @@ import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';
 
 /**
- * The timeout is long although a seed takes only seconds on an idle machine, because the simulation runs at low CPU
- * priority alongside real-time tests (build/testing/test.mjs).
+ * A seed takes only seconds on an idle machine. The timeout is much longer, because `npm test` runs the simulation at
+ * low CPU priority alongside other tests (build/testing/test.mjs).
  */
 export const seedsTimeoutMs = 600_000;
 
-/** Defines one test per seed. */
 export function defineSeedTests(seeds: readonly number[]): void {
   it.each(seeds)(
     'seed %i has no violations',

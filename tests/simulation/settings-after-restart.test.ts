@@ -1,5 +1,5 @@
-// A broker opens its logs before it has read the topic configs from the metadata, and applies many partition changes
-// over several event-loop iterations. Topic configs must still take effect.
+// Tests that topic configs take effect after a broker restart. This could go wrong, because a broker opens its logs
+// before it has read the configs, and applies the metadata of many partitions in several steps.
 
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';

@@ -18,7 +18,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('allows a redelivery if its fetch started before the acknowledgement, or if a stale leader served it', () => {
+  it('allows a redelivery whose fetch started before the confirmation, and a redelivery by a deposed leader', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
@@ -32,7 +32,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   });
 });
 
-it('ShareDeliveryTracker counts an unconfirmed acknowledgement as handled until the record is redelivered', () => {
+it('ShareDeliveryTracker treats a record with an unconfirmed acknowledgement as handled until it is redelivered', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

@@ -1,5 +1,5 @@
-// Tracks the deliveries and acknowledgements of a share group (KIP-932). A record whose acceptance was confirmed must
-// never be delivered again by a current leader, and every record acknowledged to its producer must be delivered.
+// Tracks the deliveries and acknowledgements of a share group (KIP-932), for two checks. Every successfully produced
+// record must be delivered. Once the group has accepted or rejected a record, no current leader may deliver it again.
 
 import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
@@ -16,7 +16,7 @@ export class ShareDeliveryTracker {
   readonly #doneMs = new Map<string, number>();
   /** The records whose acknowledgement was not confirmed, so that it may or may not have taken effect. */
   readonly #unsure = new Set<string>();
-  /** Deliveries whose request started after the record's acknowledgement had been confirmed. */
+  /** Redeliveries of records whose acknowledgement was already confirmed when the fetch started. */
   readonly #again: Delivery[] = [];
   readonly #handled = new Set<string>();
 

@@ -1,5 +1,5 @@
-// Shrinks a failing plan to a minimal set of faults, by removing ever smaller groups of them while it still fails
-// (delta debugging).
+// Shrinks a failing fault plan by delta debugging. It removes ever smaller groups of faults, and keeps each removal
+// after which the plan still fails.
 
 import type { PlannedFault, FaultPlan } from './fault-plan.ts';
 

@@ -19,12 +19,12 @@ export type SimulatedBrokersOptions = {
   /** Called when the broker reports that it is registered with the controller. */
   readonly onRegistered: (broker: number) => void;
   readonly note: (actor: string, text: string) => void;
-  /** Called when a broker exits or fails to start without a disk fault to explain it. */
+  /** Called when a broker exits or fails to start, unless an injected disk fault explains the failure. */
   readonly onBrokenBroker: (broker: number, error: unknown) => void;
   readonly onNewDisk?: (broker: number) => void;
   /**
-   * Called when a broker starts. `isClean` is true for its first start, and whenever its disk has clean shutdown
-   * markers.
+   * Called when a broker starts. `isClean` is true if this is its first start or all its log directories have a clean
+   * shutdown marker.
    */
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
@@ -36,7 +36,7 @@ const startRetryMs = 200;
 const stopPollMs = 10;
 export const offsetsPartitionCount = 2;
 
-/** The broker configs of the laptop profile, with smaller file sizes. */
+/** The configs of every simulated broker. Short timeouts and small files keep the runs fast. */
 const properties = {
   'process.roles': 'broker,controller',
   'controller.listener.names': 'CONTROLLER',
@@ -53,8 +53,8 @@ const properties = {
   'controller.quorum.request.timeout.ms': '1000',
   'replica.lag.time.max.ms': '1500',
   'replica.fetch.wait.max.ms': '200',
-  // Keep this longer than the reporting interval of idle nodes. Otherwise a node that reports just before each no-op
-  // record would always appear to be one record behind.
+  // The interval between no-op metadata records. It must be longer than the interval at which idle nodes report their
+  // state. Otherwise a node could always appear to be one record behind.
   'metadata.max.idle.interval.ms': '3000',
   'default.replication.factor': '3',
   'min.insync.replicas': '2',
@@ -81,7 +81,8 @@ const properties = {
   'group.consumer.session.timeout.ms': '1500',
   'group.consumer.min.heartbeat.interval.ms': '100',
   'group.consumer.heartbeat.interval.ms': '300',
-  // Check offset retention often, although no offset expires for a week.
+  // Check offset retention often, to expose bugs that expire offsets too early. No offset is due to expire during a
+  // run.
   'offsets.retention.check.interval.ms': '700',
   'group.initial.rebalance.delay.ms': '200',
   'group.min.session.timeout.ms': '500',
@@ -155,8 +156,7 @@ export class SimulatedBrokers {
     this.#wanted.add(id);
     if (world.isAlive(id) && (this.#running.has(id) || this.#starting.has(id))) return;
     this.#excused.delete(id);
-    // Allow the broker to exit only if its whole disk has a fault. A broker must be able to start with one failed log
-    // directory.
+    // The broker may exit if its whole disk has a fault. If only one log directory has failed, it must still start.
     if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#excused.add(id);
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
@@ -164,7 +164,7 @@ export class SimulatedBrokers {
     this.#starting.add(id);
     this.#running.delete(id);
     this.#options.note('supervisor', `starts broker ${id}`);
-    // Start the broker in one of the simulated node's own events, so that an exception counts as that node's failure.
+    // Run the startup as a task of the simulated node, so that the simulation attributes any exception to that node.
     const { clock } = world.runtimeFor(id);
     clock.soon(() => void this.#start(id, life));
   }
@@ -201,8 +201,8 @@ export class SimulatedBrokers {
     this.#starting.delete(id);
     this.#stopping.delete(id);
     note('supervisor', `broker ${id} ended itself: ${error instanceof Error ? error.message : String(error)}`);
-    // A broker may exit when it runs out of file descriptors, but its error must name that cause, because nothing on
-    // disk would reveal it.
+    // If the broker exits because it ran out of file descriptors, its error message must say so. An operator could not
+    // find that cause on the disk.
     const isMute = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
     if (!this.#excused.has(id) || isMute) onBrokenBroker(id, error);
     world.at(world.nowMs + startRetryMs, () => {
@@ -221,8 +221,8 @@ export class SimulatedBrokers {
 
   losePower(id: number): void {
     const { world, onCleanMarkerReappeared: onNoteBack } = this.#options;
-    // A running broker has already removed its clean shutdown marker, so the marker must not reappear after this power
-    // loss.
+    // A running broker has already deleted its clean shutdown marker. Check that the power loss does not bring the
+    // marker back.
     const hadTakenNote = this.isRunning(id) && !this.#stopping.has(id);
     this.#gone(id);
     world.crash(id, { torn: true });
@@ -259,8 +259,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Stops all brokers at once. Like the real supervisor, it notifies the brokers that are still stopping when the
-   * quorum has lost its majority.
+   * Stops all brokers at once. Once the quorum has lost its majority, the remaining brokers are told not to wait for
+   * the controller, as with the real supervisor.
    */
   stopAll(): void {
     const { world } = this.#options;

@@ -12,8 +12,8 @@ type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
 /**
- * The maximum age of a broker event that is compared with the disks' current contents. Older events come from a node
- * that was frozen.
+ * An ISR expansion is checked against the disks only if its event is at most this old. An older event comes from a node
+ * that was frozen, and the disks may have changed since.
  */
 const lateMs = 100;
 const compactedTopic = 'table';
@@ -29,27 +29,27 @@ export class ClusterInvariantChecks {
   readonly #highWatermarks = new Map<string, number>();
   readonly #logEnds = new Map<string, number>();
   #quorumEpochs = new Map<number, number>();
-  /** The ISR size that each leader last reported, and the time since which it has had that size. */
+  /** The ISR size that each partition leader last reported, and when it first reported that size. */
   readonly #inSync = new Map<string, InSync>();
   /**
-   * Acknowledgements that seem to violate min.insync.replicas. Each is confirmed or dismissed by the leader's next
-   * report.
+   * Acknowledgements that were sent while the leader's last reported ISR was below min.insync.replicas. The leader's
+   * next report shows whether the ISR had grown in the meantime.
    */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
   /**
-   * The time of each replica's last truncation, after which the replica may no longer remember a producer's last five
-   * batches.
+   * The time of each replica's last truncation. A truncation can make the replica forget a producer's recent batches.
    */
   readonly #memories = new Map<string, number>();
   readonly #lives = new Map<number, number>();
   /**
-   * The brokers whose current incarnation has registered. Before a broker registers, an ISR change that names it refers
-   * to its previous incarnation.
+   * The brokers that have registered since their last start. Until a broker registers, any ISR change that names it
+   * refers to its previous process.
    */
   readonly #registered = new Set<number>();
   /**
-   * Replicas that joined an ISR while down, unregistered or offline, keyed by partition, incarnation and leader epoch.
+   * The ISR expansions that added a replica while it was down, unregistered or offline. This may happen only once per
+   * replica, broker start and leader epoch.
    */
   readonly #joinedAway = new Set<string>();
 
@@ -64,8 +64,9 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Checks that the ISR had at least `inSyncMin` members at some point during an acknowledged request. An ISR expansion
-   * appears only in the leader's next report, so a suspected violation is decided when that report arrives.
+   * Checks that the ISR had at least `inSyncMin` members at some point while an acknowledged request was in progress.
+   * If the last reported ISR was too small, the check waits for the leader's next report, which may show that it had
+   * grown.
    */
   onAcknowledged(leader: number, partition: string, startMs: number, inSyncMin: number): void {
     const key = `${partition} on broker ${leader}`;
@@ -85,8 +86,8 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Returns the time of the broker's last start or last truncation of the partition. The broker must remember each
-   * producer's last five batches written since then.
+   * Returns when the broker last started or truncated this partition, whichever is later. Its duplicate detection is
+   * reliable only for batches sent after that time.
    */
   remembersSinceMs(broker: number, partition: string): number {
     return Math.max(this.#lives.get(broker) ?? 0, this.#memories.get(`${partition} on broker ${broker}`) ?? 0);
@@ -110,10 +111,7 @@ export class ClusterInvariantChecks {
     this.#registered.add(broker);
   }
 
-  /**
-   * Checks a broker's telemetry report. `life` identifies the broker's incarnation, and the broker's in-memory state
-   * resets with each incarnation.
-   */
+  /** Checks a broker's telemetry report. `life` increases with every start of the broker. */
   onTelemetry(broker: number, life: number, report: Telemetry, atMs: number): void {
     for (const event of report.events) this.#onEvent(broker, event, atMs, report.monotonicMs - event.monotonicMs);
     for (const name of report.removedReplicas) this.#logEnds.delete(`${name} on broker ${broker}`);
@@ -136,7 +134,8 @@ export class ClusterInvariantChecks {
       const key = `${entry.voter} in epoch ${entry.epoch}`;
       this.#atMostOne('two-votes', this.#votes, key, entry.candidate, `the vote of ${key}`);
     }
-    // Skip the recreated topic, because the journal identifies topics by name and that name covers many incarnations.
+    // Skip the topic that is repeatedly deleted and recreated. Its leader epochs restart each time, and journal events
+    // identify it only by name.
     if (entry.kind === 'replica.leading' && entry.topic !== recreatedTopic) {
       const key = `${entry.topic}-${entry.partition} in leader epoch ${entry.leaderEpoch}`;
       this.#atMostOne('two-leaders', this.#partitionLeaders, key, broker, key);
@@ -146,11 +145,11 @@ export class ClusterInvariantChecks {
   /**
    * Checks that a replica that joins the ISR has every committed record.
    *
-   * The compacted topic is skipped because its files do not show where its log ends: the last records may have been
+   * The compacted topic is skipped, because its files do not show where its log ends: the last records may have been
    * compacted away and their replacements truncated.
    *
-   * A replica that has since gone down was complete when it was proposed. Such a proposal may reach the controller
-   * late, but at most once, because the leader sends the next only after the response.
+   * A replica that is down cannot be checked. It may still join once, through a delayed AlterPartition request that was
+   * sent while it was up. Joining twice is a violation, because the leader has only one such request in flight.
    */
   #onJoined({ topic, partition, leaderEpoch, changed }: IsrExpanded): void {
     const name = `${topic}-${partition}`;
@@ -237,10 +236,10 @@ function logEndOf(disk: SimulatedDisk, name: string): number {
 type Directory = SimulatedDisk['root'];
 
 /**
- * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches. Batches
- * below the log start offsets in `logStarts` (keyed by `topic-partition`) are skipped, because clients cannot read them
- * and they may differ: a former leader that is truncated to the new leader's log start offset can keep batches that it
- * wrote below that offset.
+ * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches.
+ *
+ * `logStarts` maps `topic-partition` to the log start offset. Batches below it are skipped, because clients cannot read
+ * them and a former leader may keep divergent batches there.
  */
 export function compareReplicas(
   disks: ReadonlyMap<number, SimulatedDisk>,
@@ -251,7 +250,7 @@ export function compareReplicas(
   let compared = 0;
   for (const [broker, disk] of disks) {
     for (const [name, directory] of listPartitionDirectories(disk)) {
-      // Each replica compacts independently, so compacted logs can differ.
+      // Skip the compacted topic. Each replica compacts independently, so its logs can differ.
       if (name.startsWith(`${compactedTopic}-`)) continue;
       const known = batches.get(name) ?? new Map<number, { broker: number; bytes: Buffer }>();
       batches.set(name, known);

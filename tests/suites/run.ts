@@ -29,8 +29,8 @@ type Suite = {
   prepare(): void;
   readonly test: readonly [string, ...string[]];
   /**
-   * True if the example starts the cluster as a child process through the command line. For these examples, the script
-   * also checks that killing the test runner stops the cluster.
+   * True if the example runs `highwater up` as a child process. This script then also checks that killing the test
+   * runner stops the cluster.
    */
   readonly isBound: boolean;
 };
