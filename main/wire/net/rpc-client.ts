@@ -1,5 +1,5 @@
-// A client connection to one node. Requests are pipelined, complete in order, and each has a deadline. As in Kafka, a
-// timeout closes the connection, because all later responses would be late too. The caller is responsible for
+// A client connection to one node. Requests are pipelined and complete in order. Each request has a timeout. As in
+// Kafka, a timeout closes the connection, because all later responses would be late too. The caller is responsible for
 // reconnecting.
 
 import { errorMessage } from '../../core/error-message.ts';
@@ -28,7 +28,10 @@ export type RpcClientOptions = {
   readonly inFlightMax?: number;
   /** Overrides the response size limit, which by default depends on the API. */
   readonly responseBytesMax?: number;
-  /** Sends ApiVersions before any other request. Without it, requests use the latest stable version. */
+  /**
+   * If true, the client sends ApiVersions first and uses versions that the node supports. Otherwise requests default to
+   * the latest stable version.
+   */
   readonly negotiate?: boolean;
   /** If absent, the connection uses plaintext without authentication. */
   readonly security?: PeerSecurity | null;
@@ -46,7 +49,7 @@ export type SendOptions = {
 
 /**
  * For a response up to this size, the whole buffer is allocated as soon as the length prefix arrives. The limit is
- * twice the size of a follower's largest fetch.
+ * twice the default of `replica.fetch.response.max.bytes`, so it covers a follower's fetches.
  */
 const trustedResponseBytesMax = 20 * 1024 * 1024;
 
@@ -57,12 +60,18 @@ const defaults = {
   software: { name: 'highwater', version: '0.3.0' },
 };
 
-/** A request body, or a function that builds it for the negotiated version when its fields differ between versions. */
+/**
+ * A request body, or a function that builds the body for the negotiated version. Use a function if the fields differ
+ * between versions.
+ */
 export type RequestBody<Q> = Writable<Q> | ((version: number) => Writable<Q>);
 
 const correlationIdBytes = 4;
 
-/** Re-authenticate after this fraction of the session lifetime, as Kafka's clients do. */
+/**
+ * The fraction of the SASL session lifetime after which the client re-authenticates. Kafka's Java client uses 0.85 to
+ * 0.95.
+ */
 const loginRenewalShare = 0.85;
 
 type PendingRequest = {
@@ -105,8 +114,8 @@ export class RpcClient {
   }
 
   /**
-   * Opens a connection to a node. Throws NetworkError on failure, with the code 'damaged' if the node does not speak
-   * the Kafka protocol.
+   * Connects to a node, and then negotiates versions and logs in if the options require it. Throws NetworkError on
+   * failure.
    */
   static async connect(options: RpcClientOptions): Promise<RpcClient> {
     const { host, port, network, security } = options;
@@ -126,10 +135,7 @@ export class RpcClient {
     return this.#pending.length;
   }
 
-  /**
-   * The node's ApiVersions response, or null if the `negotiate` option is off. The response is cached because a SASL
-   * listener accepts only one ApiVersions request before the login.
-   */
+  /** The node's ApiVersions response, or null if the `negotiate` option is off. */
   get apiVersions(): ApiVersionsResponse | null {
     return this.#apiVersions;
   }
@@ -236,7 +242,8 @@ export class RpcClient {
   }
 
   /**
-   * Re-authenticates without waiting for pending responses, which is safe because the node processes requests in order.
+   * Starts a re-authentication. It does not wait for pending responses, which is safe because the node processes
+   * requests in order.
    */
   #renewLogin(): void {
     this.#renewLoginAtMs = Infinity;
@@ -276,8 +283,8 @@ export class RpcClient {
   }
 
   /**
-   * Handles received bytes. A malformed response closes this connection and fails its pending requests, but is never
-   * thrown to the socket callback.
+   * Handles received bytes, and never throws. A malformed response closes the connection and fails all pending
+   * requests.
    */
   #onData(chunk: Buffer): void {
     try {
@@ -319,8 +326,8 @@ export class RpcClient {
   }
 
   /**
-   * Closes the connection if a pending request has timed out, and otherwise re-arms the timer for the earliest
-   * deadline. All requests share this one timer, which is not cancelled when a request completes.
+   * Runs when the deadline timer fires. If a pending request has timed out, it closes the connection. Otherwise it sets
+   * the timer for the earliest remaining deadline. All requests share this one timer.
    */
   #checkDeadlines(): void {
     this.#deadlineTimer = null;

@@ -10,7 +10,10 @@ export type BearerToken = {
   readonly endsMs: number;
 };
 
-/** A token was rejected. The message is only logged. The client is sent a status and the required `scope`, if any. */
+/**
+ * Thrown when an OAUTHBEARER token is rejected. The error message is logged but not sent to the client. The client
+ * receives only a status and, if a scope was missing, the required `scope`.
+ */
 export class TokenRefused extends Error {
   override readonly name = 'TokenRefused';
   readonly scope: string | null;

@@ -11,7 +11,10 @@ export type PlainMechanismOptions = {
   readonly sessionMsMax: number;
 };
 
-/** Kafka splits a PLAIN authentication message at NUL bytes into at most this many parts. */
+/**
+ * A valid PLAIN message has three parts, separated by NUL bytes. Like Kafka, count at most four parts for the error
+ * message.
+ */
 const partsMax = 4;
 
 export function createPlainSaslMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {

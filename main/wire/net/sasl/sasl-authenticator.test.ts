@@ -110,12 +110,12 @@ describe('SaslAuthenticator states', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // After the login, a further SaslHandshake goes to the ordinary handler, which returns ILLEGAL_SASL_STATE as on a
-    // plaintext listener.
+    // After the login, the authenticator passes a further SaslHandshake on to the request handler, which returns
+    // ILLEGAL_SASL_STATE.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
-  it('allows a second ApiVersions request before the login only if the first had an unsupported version', () => {
+  it('allows ApiVersions to be retried after an unsupported version, but not after a successful request', () => {
     const client = new Client();
     const future = Buffer.concat(encodeRequest(apiVersionsApi, 4, { correlationId: 7, clientId: 'c' }, {}).chunks);
     future.writeInt16BE(99, 6);
@@ -124,7 +124,7 @@ describe('SaslAuthenticator states', () => {
     expect(client.send(apiVersionsApi, 3, {}).step).toEqual(refused(false));
   });
 
-  it('closes the connection without a response on any other first request', () => {
+  it('closes the connection without a response if the first request is not ApiVersions or SaslHandshake', () => {
     const { step, response } = new Client().send(metadataApi, 12, { topics: [] });
     expect(step).toEqual(refused(false));
     expect(response).toBe(null);
@@ -132,7 +132,7 @@ describe('SaslAuthenticator states', () => {
     expect(new Client().bare('GET / HTTP/1.1\r\n')).toEqual(refused(false));
   });
 
-  it('responds with ILLEGAL_SASL_STATE to a non-SASL request during the login, if that API has an error code field', () => {
+  it('responds with ILLEGAL_SASL_STATE to a Heartbeat during the login, and sends no response to Metadata version 12', () => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.heartbeat();
@@ -202,7 +202,7 @@ describe('SCRAM', () => {
     expect(client.source.principal).toBe('User:user');
   });
 
-  it('authenticates a delegation token as its owner until the token expires', () => {
+  it('authenticates a delegation token as its owner, with a session that ends when the token expires', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const bare = 'n=token,r=rOprNGfwEbeRWgbNEkqO,tokenauth=true';
@@ -277,7 +277,7 @@ describe('re-authentication (KIP-368)', () => {
     expect(client.source.principal).toBe('User:alice');
   });
 
-  it('rejects a change of mechanism at the first token, as Kafka does', async () => {
+  it('rejects re-authentication with a different mechanism when the first token arrives, as Kafka does', async () => {
     const client = await loggedIn();
     expect(client.handshake('SCRAM-SHA-256').response?.errorCode).toBe(ErrorCode.NONE);
     expect(client.token(rfc.clientFirst).step).toMatchObject({
@@ -288,7 +288,7 @@ describe('re-authentication (KIP-368)', () => {
     });
   });
 
-  it('does not treat a second SaslHandshake within one second as a re-authentication', async () => {
+  it('does not start another re-authentication within one second of the previous one', async () => {
     const client = await loggedIn();
     client.handshake('PLAIN');
     client.token('\0alice\0secret');

@@ -25,7 +25,6 @@ import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from 
 
 export type SaslOptions = {
   readonly clock: Clock;
-  /** The mechanisms enabled on the listener. */
   readonly mechanisms: readonly SaslMechanism[];
 };
 
@@ -43,7 +42,10 @@ type State =
       /** The previous login during re-authentication, or null for the first login. */
       readonly before: Login | null;
     }
-  /** The client tried to re-authenticate with a different mechanism. Its next frame fails, as in Kafka. */
+  /**
+   * The client tried to re-authenticate with a different mechanism. As in Kafka, the handshake succeeds, and the
+   * connection is closed at the next frame.
+   */
   | { readonly kind: 'mechanism-changed'; readonly message: string }
   | { readonly kind: 'done'; readonly login: Login; readonly expiresMs: number | null };
 
@@ -89,7 +91,8 @@ export class SaslAuthenticator implements Authenticator {
   #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticationStep {
     const { header, reader } = open(frame);
     if (header.api.key === ApiKey.ApiVersions && allowsApiVersions) {
-      // After an unsupported version the client receives the supported range and may retry.
+      // Stay in the initial state if the ApiVersions version is unsupported, so that the client can retry with an older
+      // one.
       if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'versions-sent' };
       return { kind: 'serve' };
     }
@@ -148,7 +151,10 @@ export class SaslAuthenticator implements Authenticator {
     }
   }
 
-  /** Handles a raw token, as sent after SaslHandshake version 0. A failure gets no response. */
+  /**
+   * Handles a SASL token without a Kafka request header, as sent after SaslHandshake version 0. If authentication
+   * fails, no response is sent.
+   */
   #handleRawToken(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
     try {
       const step = this.#evaluate(frame, state);
@@ -212,7 +218,8 @@ function open(frame: Buffer): { header: RequestHeader; reader: WireReader } {
 }
 
 /**
- * Encodes an ILLEGAL_SASL_STATE response to the request, or returns null if its response has no top-level error code.
+ * Encodes an ILLEGAL_SASL_STATE response to a request. Returns null if the API's response has no top-level error code
+ * in the requested version.
  */
 function illegalState({ api, apiVersion, correlationId }: RequestHeader): EncodedChunks | null {
   const errorField = api.response.fields['errorCode'];

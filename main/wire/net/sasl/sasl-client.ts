@@ -32,7 +32,7 @@ export type BearerToken = {
 
 export type TokenCredentials = {
   readonly mechanism: 'OAUTHBEARER';
-  /** The token's user, as far as the client knows it. */
+  /** The user name that the client believes the token to represent. */
   readonly user: string;
   /** Returns a currently valid token. Throws LoginError. */
   token(): Promise<BearerToken>;
@@ -43,7 +43,7 @@ export type SaslCredentials = PasswordCredentials | TokenCredentials;
 /**
  * A failed login. The code is one of:
  * - `refused`: the credentials were rejected.
- * - `transient`: the credentials were not judged, for example because the token endpoint is down. A retry may succeed.
+ * - `transient`: a retry may succeed, for example because the token endpoint was down or a new token can be fetched.
  * - `mechanism`: the listener does not support the mechanism.
  * - `server`: the server did not prove its identity.
  */
@@ -95,7 +95,8 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
   if (mechanism === 'OAUTHBEARER') {
     const refusal = await exchange(bearerMessage(token ?? { value: '', extensions: {} }));
     if (refusal === '') return sessionMs;
-    // The server expects an acknowledgement of its error message before it fails the login.
+    // The server has rejected the token. OAUTHBEARER requires the client to acknowledge the rejection, and the server
+    // then fails the login.
     const { errorMessage } = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(separator) });
     const isRateLimited = errorMessage !== null && rateLimited.test(errorMessage);
     throw loginFailure(isRateLimited ? errorMessage : `the token was rejected: ${refusal}`, token);
@@ -125,7 +126,7 @@ function bearerMessage({ value, extensions }: BearerToken): string {
   return ['n,,', ...pairs, '', ''].join(separator);
 }
 
-/** The messages of one SCRAM login (RFC 5802), without channel binding. */
+/** The client side of one SCRAM login (RFC 5802). Channel binding is not supported. */
 export class ScramLogin {
   readonly #mechanism: ScramMechanism;
   readonly #password: string;
@@ -148,7 +149,8 @@ export class ScramLogin {
     const parts = /^r=(?<nonce>[^,]+),s=(?<salt>[A-Za-z0-9+/=]+),i=(?<iterations>\d+)/.exec(challenge)?.groups;
     const nonce = parts?.['nonce'] ?? '';
     const iterations = Number(parts?.['iterations'] ?? 0);
-    // The server's nonce must extend the client's. Otherwise the challenge belongs to a different login.
+    // The server's nonce must start with the client's nonce and be longer. Otherwise the challenge belongs to a
+    // different login.
     if (!nonce.startsWith(this.#nonce) || nonce === this.#nonce) throw notProved('its challenge does not match');
     if (iterations < this.#mechanism.iterationsMin || iterations > iterationsMax) {
       throw notProved(`it asks for ${iterations} iterations`);

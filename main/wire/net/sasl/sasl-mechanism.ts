@@ -28,7 +28,10 @@ export type SaslExchange = {
 /** The client failed to authenticate. */
 export class SaslError extends Error {
   override readonly name = 'SaslError';
-  /** Whether the message may be sent to the client. Some messages would reveal, for example, which users exist. */
+  /**
+   * Whether the error message may be sent to the client. Some messages must stay hidden, for example because they
+   * reveal which users exist.
+   */
   readonly isForClient: boolean;
   constructor(message: string, options: { readonly isForClient: boolean }) {
     super(message);

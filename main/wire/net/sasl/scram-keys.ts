@@ -1,5 +1,5 @@
-// The cryptography of SCRAM (RFC 5802, RFC 7677), matching Kafka's ScramFormatter: keys from passwords, and proofs and
-// signatures from keys. All functions are deterministic, and the caller supplies salts and nonces.
+// The cryptography of SCRAM (RFC 5802, RFC 7677), matching Kafka's ScramFormatter. It derives keys from passwords and
+// computes proofs and signatures. All functions are deterministic, because the caller supplies the salts and nonces.
 
 import { createHash, createHmac, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
 
@@ -82,7 +82,8 @@ export function deriveServerKey(mechanism: ScramMechanism, salted: Uint8Array): 
 }
 
 /**
- * Recovers the stored key from a client's proof. It matches the server's copy only if the client knows the password.
+ * Recovers SCRAM's StoredKey from a client's proof. The result equals the server's StoredKey only if the client knows
+ * the password. Returns null if the proof has the wrong length.
  */
 export function recoverStoredKeyFromProof(
   mechanism: ScramMechanism,

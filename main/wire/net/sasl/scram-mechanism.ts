@@ -58,7 +58,10 @@ const clientFinal = new RegExp(
   `^(?<unproved>c=(?:${base64}),r=(?<nonce>${printable})${extensions}),p=(?<proof>${base64})$`,
 );
 
-/** The state after the first message: the messages exchanged so far, and the credential for checking the proof. */
+/**
+ * The state of a SCRAM exchange after the server has sent its challenge. It holds everything needed to check the
+ * client's proof.
+ */
 type Challenged = {
   readonly user: string;
   /** Expiry time of the delegation token, or null for a password login. */

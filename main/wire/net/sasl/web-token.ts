@@ -58,7 +58,10 @@ export type JwksKey = {
   readonly key: KeyObject;
 };
 
-/** The token's signing key is not in the key set. The issuer may have published new keys since it was loaded. */
+/**
+ * Thrown when a token's signing key is not in the issuer's key set. Reloading the key set may help, because the issuer
+ * may have published a new key.
+ */
 export class UnknownSigningKey extends TokenRefused {}
 
 /**
@@ -81,7 +84,8 @@ export function readSignedToken(
   if (notBeforeMs !== null && nowMs + clockSkewMs < notBeforeMs) throw new TokenRefused('it is not valid yet (nbf)');
   if (issuer !== null && claims['iss'] !== issuer) throw new TokenRefused(`it is not issued by ${issuer} (iss)`);
   const named = textsOf(claims['aud']);
-  // Like Kafka's JWT library, reject a token that names an audience when no expected audience is configured.
+  // The token must name one of the expected audiences. If none is configured, the token must not name an audience, as
+  // in Kafka.
   if (named.length + audiences.length > 0 && !named.some((each) => audiences.includes(each))) {
     throw new TokenRefused(
       `its audience is ${named.join(', ') || 'missing'} (aud), see sasl.oauthbearer.expected.audience`,
@@ -163,7 +167,9 @@ function jsonObject(text: string): Claims {
   throw new TokenRefused('malformed JSON');
 }
 
-/** Reads a time claim, given in possibly fractional seconds, as milliseconds. */
+/**
+ * Reads a time claim such as `exp` and converts it from seconds to milliseconds. Returns null if the claim is absent.
+ */
 function timeOf(claims: Claims, name: string): number | null {
   const value = claims[name];
   if (value === undefined) return null;
