@@ -66,7 +66,7 @@ export type ConnectionEnvironment = {
   onClosed(connection: ServerConnection): void;
 };
 
-/** A started request whose response is either not ready or queued behind one that is not. */
+/** A request that has been passed to its handler and whose response has not been sent yet. */
 type InFlight = {
   readonly opened: OpenedRequest;
   readonly trace: RequestTrace | null;
@@ -77,10 +77,7 @@ type InFlight = {
 type Waiting = { readonly frame: Buffer; readonly receivedMs: number };
 
 const lengthPrefixBytes = 4;
-/**
- * Responses are batched into writes of about this size. If the socket is then full, later requests wait until it
- * drains.
- */
+/** Responses are batched into socket writes of about this size. */
 const writeBytesMax = 1024 * 1024;
 
 export class ServerConnection implements RequestSource {
@@ -93,8 +90,8 @@ export class ServerConnection implements RequestSource {
   clientId: string | null = null;
   lastActiveMs: number;
   /**
-   * False while the principal still has to be derived from the client's TLS certificate. True from the start on
-   * plaintext and SASL connections.
+   * Whether the TLS certificate step is done. On a TLS listener without SASL, it is false until the principal has been
+   * derived from the client's certificate. On other listeners it is always true.
    */
   #isIdentified: boolean;
   readonly #connection: Connection;
@@ -104,10 +101,10 @@ export class ServerConnection implements RequestSource {
   readonly #waiting: Waiting[] = [];
   #waitingBytes = 0;
   readonly #inFlight: InFlight[] = [];
-  /** Responses produced in the current event-loop iteration, to be sent in one write. */
+  /** Encoded responses that are collected here so that they can be sent in one write. */
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
-  /** False once the connection has stopped serving requests. Its last responses may still be in flight. */
+  /** False once the connection has stopped serving requests. The socket may still be sending the last responses. */
   #isOpen = true;
   #isFullyClosed = false;
   /** True once the client has disconnected. Requests that it had already sent are still served. */
@@ -175,8 +172,8 @@ export class ServerConnection implements RequestSource {
       });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      // As in Kafka, serve the complete frames that arrived before the invalid one, and send any responses that are
-      // ready immediately, before closing the connection.
+      // The stream has an invalid frame length. As in Kafka, serve the requests that arrived before it and send the
+      // responses that are ready. Then close the connection.
       this.#startRequests();
       this.#flush();
       return this.#close('bad-frame', error);
@@ -229,7 +226,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * Whether the connection is throttled. Ready responses are still sent, but nothing is read or started in that time.
+   * Whether the connection is throttled. A throttled connection still sends responses, but does not read or start
+   * requests.
    */
   #isMuted(): boolean {
     if (this.#unmute !== null) return true;
@@ -284,7 +282,10 @@ export class ServerConnection implements RequestSource {
     return step.kind === 'serve';
   }
 
-  /** Stops reading and, for bad credentials, delays the rejection to slow down password guessing. */
+  /**
+   * Rejects a client that failed to authenticate. Reading stops immediately. If `isDelayed` is set, the error response
+   * and the close are delayed to slow down password guessing.
+   */
   #refuse({ answer, isDelayed, message }: AuthenticationStep & { kind: 'refuse' }): void {
     const { clock, authentication } = this.#environment;
     this.#flush();
@@ -388,8 +389,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * Updates this connection's share of `queued.max.request.bytes`. As in Kafka, it consists of the queued requests, the
-   * full size of a partly received frame, and the in-flight Produce requests.
+   * Updates the memory that this connection counts against `queued.max.request.bytes`. As in Kafka, that is its queued
+   * requests, its running Produce requests, and the full size of a partly received request.
    */
   #countHeld(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;
@@ -439,8 +440,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * As in Kafka, every complete request is served even if the client disconnects without waiting, as it may with
-   * acks=0.
+   * Handles a client's disconnect. As in Kafka, requests that were received in full are still served, because a
+   * producer with acks=0 may disconnect right after sending.
    */
   #onPeerClosed(): void {
     this.#isPeerClosed = true;

@@ -10,7 +10,10 @@ export type ApiCounters = {
   /** Request and response sizes, including their length prefixes. */
   bytesIn: number;
   bytesOut: number;
-  /** Latency runs from the arrival of the complete frame until the response is handed to the connection. */
+  /**
+   * The sum of all latencies. A latency is the time from the arrival of the complete request until its response is
+   * handed to the connection.
+   */
   latencyMsTotal: number;
   latencyMsMax: number;
   readonly latencies: LatencyHistogram;
@@ -27,7 +30,6 @@ export class ServerCounters {
   /** The number of requests that could not be served and caused their connection to be closed. */
   requestsRefused = 0;
   handlersFailed = 0;
-  /** Connections whose client failed to authenticate. */
   authenticationsFailed = 0;
   requestCount = 0;
   bytesIn = 0;

@@ -92,7 +92,7 @@ describe('request ordering', () => {
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
   });
 
-  it('starts pipelined Produce requests concurrently and responds in order, while other APIs wait for them', async () => {
+  it('runs pipelined Produce requests concurrently, and starts a Heartbeat only after they have completed', async () => {
     const produce = gate();
     const heartbeat = gate();
     const { server } = await start({ produce: produce.handler, heartbeat: heartbeat.handler });
@@ -140,7 +140,7 @@ describe('request ordering', () => {
 });
 
 describe('RequestContext', () => {
-  it('describes the request, the client and its software', async () => {
+  it("gives the handler the request header, the client's identity and the client software", async () => {
     const { handler, contexts } = gate();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);
@@ -179,7 +179,8 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
   let count = 0;
   return {
     answer: async () => {
-      // Two round trips, because the server closes an ended connection in the following event-loop iteration.
+      // Make two round trips, because the server closes a disconnected client's connection one event-loop iteration
+      // later.
       for (let turn = 0; turn < 2; turn++) {
         client.send(Buffer.concat(hello.chunks));
         await client.frames(++count);
@@ -189,7 +190,7 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
 }
 
 describe('client disconnects', () => {
-  it('serves requests already received in order, then closes the connection', async () => {
+  it('serves the requests that arrived before the disconnect in order, then closes the connection', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
     const bystander = await connectBystander(server.port);
@@ -239,7 +240,7 @@ describe('client disconnects', () => {
 });
 
 describe('ApiVersions', () => {
-  it('responds to an unsupported version with a version 0 response that has UNSUPPORTED_VERSION and the supported range', async () => {
+  it('responds to an unsupported version with UNSUPPORTED_VERSION and the supported range, encoded as version 0', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeRawRequestFrame(18, 99, 7), encodeHeartbeatFrame(8)]));
@@ -258,7 +259,7 @@ describe('ApiVersions', () => {
     ]);
   });
 
-  it('omits features with minimum level 0 before version 4, and rejects an invalid software name', async () => {
+  it('omits features with minimum level 0 in version 3, and rejects an invalid client software name', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     const ask = (version: number, clientSoftwareName: string): Buffer =>
@@ -304,7 +305,7 @@ describe('invalid requests', () => {
     ['a TLS hello', Buffer.from('16030100a5010000a1030300', 'hex'), 'frame of 369295616 bytes'],
   ];
 
-  it.each(cases)('closes the connection and reports %s', async (_name, bytes, message) => {
+  it.each(cases)('closes the connection and reports a problem when it receives %s', async (_name, bytes, message) => {
     const { server, problems } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(bytes);
@@ -313,7 +314,7 @@ describe('invalid requests', () => {
     expect(server.counters.connectionsOpen).toBe(0);
   });
 
-  it('still delivers the responses to earlier requests', async () => {
+  it('delivers the responses to earlier requests before closing the connection', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeRawRequestFrame(999, 0, 2), encodeHeartbeatFrame(3)]));
@@ -355,7 +356,7 @@ describe('invalid requests', () => {
 });
 
 describe('handler failures', () => {
-  it('a handler that throws, rejects or returns an unencodable response closes the connection and is reported', async () => {
+  it('closes the connection and reports a problem when a handler throws, rejects or returns an invalid response', async () => {
     for (const heartbeat of [
       () => {
         throw new Error('boom');
@@ -441,7 +442,8 @@ describe('limits', () => {
         await new Promise((resolve) => setImmediate(resolve));
       }
     };
-    // The first 50 responses total 30 MB, more than the socket buffers hold, so no later request may be served.
+    // The first 50 responses total 30 MB, which overfills the socket buffers. The server must therefore not serve the
+    // other 50 requests yet.
     await sendAndSettle(0, total / 2);
     await sendAndSettle(total / 2, total);
     expect(served).toBeLessThanOrEqual(total / 2);
@@ -548,7 +550,7 @@ describe('shared request memory (queued.max.request.bytes)', () => {
     return { head: frame.subarray(0, 1000), rest: frame.subarray(1000) };
   }
 
-  it('above the limit, finishes reading a partial request and pauses new ones until memory is released', async () => {
+  it('when request memory is full, finishes a partly received request but reads no new ones', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 100_000 });
     const slow = await connectRawTcpClient(server.port);
     const { head, rest } = largeFrame(1, 150_000);
@@ -557,8 +559,8 @@ describe('shared request memory (queued.max.request.bytes)', () => {
     const other = await connectRawTcpClient(server.port);
     other.send(encodeHeartbeatFrame(2));
     await until(() => server.counters.bytesIn > head.length);
-    // This request is served because it was received in full. The server reads no further requests from the connection
-    // while request memory is full.
+    // Request memory is full, but this request is served because it has already been read. The server then pauses
+    // reading from this connection.
     expect(correlationIds(await other.frames(1))).toEqual([2]);
     other.send(encodeHeartbeatFrame(3));
     const before = server.counters.bytesIn;

@@ -31,7 +31,7 @@ export type ServerLimits = ConnectionLimits &
   AdmissionLimits &
   ConnectionQuotaLimits & {
     /**
-     * `connections.max.idle.ms`: closes a connection with no traffic for this long. A negative value disables the
+     * A connection with no traffic for this long is closed (`connections.max.idle.ms`). A negative value disables the
      * timeout.
      */
     readonly connectionIdleMsMax: number;
@@ -39,7 +39,7 @@ export type ServerLimits = ConnectionLimits &
     readonly queuedRequestBytesMax: number;
   };
 
-/** Kafka's defaults, for the limits that Kafka also has. */
+/** The default limits. Those that correspond to a Kafka setting have Kafka's default value. */
 export const defaultServerLimits: ServerLimits = {
   requestBytesMax: 104_857_600,
   connectionInFlightMax: 64,
@@ -63,7 +63,10 @@ export type ServerOptions = {
   readonly host: string;
   readonly port: number;
   readonly listener: ListenerKind;
-  /** The listener's name in `listeners`. Defaults to PLAINTEXT or CONTROLLER, by kind. */
+  /**
+   * The listener's name in the `listeners` setting. Defaults to PLAINTEXT for a client listener and CONTROLLER for a
+   * controller listener.
+   */
   readonly name?: string;
   /** If absent, clients are served without a SASL login. */
   readonly authentication?: ListenerAuthentication | null;
@@ -82,11 +85,10 @@ export type ServerOptions = {
   readonly isProtected?: boolean;
   /** Returns the monotonic time until which a connection is throttled, or 0 if it is not. */
   readonly mutedUntilMs?: (connectionId: string) => number;
-  /** Lets the owner release any state associated with the connection. */
+  /** Called when a connection has closed, so that any state kept for it can be released. */
   readonly onConnectionClosed?: (connectionId: string) => void;
   /**
-   * Reports a connection that was closed because of a bad request or a failed handler, to be logged or treated as
-   * fatal.
+   * Called when a connection is closed because of a problem, such as a bad request, a failed login or a failed handler.
    */
   onProblem(problem: ConnectionProblem): void;
 };
@@ -101,11 +103,11 @@ export class RpcServer {
   readonly counters = new ServerCounters();
   readonly router: Router;
   readonly #options: ServerOptions;
-  /** The current limits. All connections share this object, so a change at run time applies to all of them. */
+  /** The current limits. All connections share this object, so `updateLimits` modifies it in place. */
   readonly #limits: { -readonly [K in keyof ServerLimits]: ServerLimits[K] };
   readonly #environment: ConnectionEnvironment;
   readonly #memory = new RequestMemoryLimiter();
-  /** Maps each connection to the address that it is counted under in the quotas. */
+  /** The open connections, each with the IP address that its connection quotas are charged to. */
   readonly #connections = new Map<ServerConnection, string>();
   readonly #admission: ConnectionAdmission;
   readonly #quotas: ConnectionQuotas;
@@ -158,8 +160,8 @@ export class RpcServer {
   }
 
   /**
-   * Applies new limits immediately. Existing connections are closed only if their number exceeds the new
-   * `max.connections`.
+   * Changes limits at run time. If the node now has more connections than `max.connections` allows, the excess
+   * connections are closed.
    */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);
@@ -174,7 +176,10 @@ export class RpcServer {
     this.#listener?.changeTls?.(tls);
   }
 
-  /** Closes the connections that have been idle longest first, as Kafka does. */
+  /**
+   * Closes the connections above `max.connections`. As in Kafka, those that have been idle the longest are closed
+   * first.
+   */
   #closeExcess(): void {
     const { excessCount } = this.#admission;
     if (excessCount === 0) return;
@@ -212,7 +217,8 @@ export class RpcServer {
 
   #serve(connection: Connection, address: string): void {
     const { host } = this.#options;
-    // Kafka's connection id format: local-remote-processor-number.
+    // Use Kafka's connection id format: `<local address>-<remote address>-<processor>-<index>`. The processor is always
+    // 0.
     const id = `${host}:${this.port}-${connection.remoteAddress}:${connection.remotePort}-0-${this.#nextConnectionNumber++}`;
     this.counters.connectionsAccepted++;
     const serverConnection = new ServerConnection(connection, id, this.#environment);

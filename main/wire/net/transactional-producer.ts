@@ -1,6 +1,6 @@
-// The client side of Kafka's transaction protocol: the producer id, its epoch and sequence numbers, and the requests of
-// a transaction. The read-process-write clients of drills and of the simulation share it. They differ in how they find
-// brokers and when they retry, so each provides its own transport.
+// The client side of Kafka's transaction protocol. It tracks the producer id, epoch and sequence numbers, and builds
+// the requests of a transaction. The read-process-write clients in failure drills and in simulation tests use it. Each
+// of them supplies its own transport, which finds brokers and decides when to retry.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../protocol/messages/add-offsets-to-txn.ts';
@@ -12,7 +12,7 @@ import { txnOffsetCommitApi } from '../protocol/messages/txn-offset-commit.ts';
 import type { Api, Writable } from '../protocol/schema.ts';
 import { buildBatch } from '../records/batch-builder.ts';
 
-/** FindCoordinator's key type (0 for a group, 1 for a transactional id) and key. */
+/** The arguments of FindCoordinator. `keyType` is 0 if `key` is a group id, and 1 if it is a transactional id. */
 export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
 
 /**
@@ -27,7 +27,10 @@ export type TransactionTransport = {
     request: Writable<ProduceRequest>,
     version: number,
   ): Promise<ProduceResponse | null>;
-  /** Repeats `attempt` until it returns NONE, and throws when the step can no longer succeed. */
+  /**
+   * Calls `attempt` until it returns the error code NONE. A null result means that no response arrived. Throws once
+   * retrying cannot succeed. `step` names the request in errors.
+   */
   retry(step: string, attempt: () => Promise<number | null>): Promise<void>;
 };
 
@@ -64,7 +67,10 @@ export class TransactionalProducer {
     return this.#identity;
   }
 
-  /** Fences earlier producers with the same transactional id, and aborts their open transaction. */
+  /**
+   * Obtains a producer id and epoch. This fences earlier producers with the same transactional id and aborts their open
+   * transaction.
+   */
   init(): Promise<void> {
     const { transactionalId, transactionTimeoutMs } = this.#options;
     return this.#transport.retry('InitProducerId', async () => {
@@ -144,7 +150,7 @@ export class TransactionalProducer {
   }
 }
 
-/** The error code of a response to a single-partition write, or null without a response. */
+/** Returns the error code from the response to a single-partition Produce request, or null if there is no response. */
 export function produceErrorCode(response: ProduceResponse | null): number | null {
   return response?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }

@@ -36,7 +36,7 @@ export function decodeObjectIdentifier(content: Buffer): string {
   for (const byte of content) {
     arc = arc * 128 + (byte & 0x7f);
     if (byte >= 0x80) continue;
-    // The first two arcs are packed into one number.
+    // The first encoded number holds the first two components of the identifier, as 40 × first + second.
     if (arcs.length === 0) arcs.push(Math.min(Math.floor(arc / 40), 2), arc - 40 * Math.min(Math.floor(arc / 40), 2));
     else arcs.push(arc);
     arc = 0;

@@ -4,7 +4,9 @@ import { expect, it } from 'vitest';
 import { DerError } from './der.ts';
 import { readCertificateSubject } from './distinguished-name.ts';
 
-/** Pairs of the result of `X509Certificate.getSubjectX500Principal().getName()` and the certificate. */
+/**
+ * Each entry holds the name that Java's `getSubjectX500Principal().getName()` returns, and the certificate in Base64.
+ */
 const javaNames: readonly (readonly [string, string])[] = [
   [
     'CN=alice,OU=Ops,O=Acme\\, Inc,L=Mitte,ST=Berlin,C=DE',

@@ -1,10 +1,13 @@
-// Formats a certificate's subject as Java's X500Principal.getName() does (RFC 2253), because ACLs and mapping rules
-// match on that form. The most specific part comes first. Only the RFC's attributes have keywords, and all others are
-// written as an object identifier and hex.
+// Formats a certificate's subject as Java's X500Principal.getName() does (RFC 2253), because ACLs and principal mapping
+// rules match on that form. The most specific part, usually CN, comes first. An attribute that has no keyword in the
+// RFC is written as an object identifier with a hex value.
 
 import { DerError, parseDerElements, decodeObjectIdentifier, type DerElement } from './der.ts';
 
-/** The keywords defined by RFC 2253. Java uses no others here, not even emailAddress. */
+/**
+ * The attribute keywords of RFC 2253, by object identifier. Java's getName() uses no other keywords, not even
+ * emailAddress.
+ */
 const keywords: Readonly<Record<string, string>> = {
   '2.5.4.3': 'CN',
   '2.5.4.6': 'C',
@@ -17,7 +20,10 @@ const keywords: Readonly<Record<string, string>> = {
   '0.9.2342.19200300.100.1.25': 'DC',
 };
 
-/** UTF8String, PrintableString, T61String, IA5String, GeneralString, BMPString: Java reads each as UTF-8. */
+/**
+ * The DER tags of the string types: UTF8String, PrintableString, T61String, IA5String, GeneralString and BMPString.
+ * Java decodes all of them as UTF-8.
+ */
 const textTags: readonly number[] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 
 const explicitVersionTag = 0xa0;

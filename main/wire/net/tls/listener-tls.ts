@@ -7,8 +7,8 @@ import { readCertificateSubject } from './distinguished-name.ts';
 export type ListenerTls = {
   readonly context: TlsContext;
   /**
-   * Returns the principal for a client's certificate. Throws if the certificate cannot be parsed or no mapping rule
-   * matches, in which case the connection is closed.
+   * Returns the principal for a client's certificate, or the anonymous principal if there is no certificate. Throws if
+   * the certificate cannot be parsed or no mapping rule matches.
    */
   principalOf(peer: TlsPeer | null): string;
 };

@@ -10,12 +10,12 @@ describe('compilePrincipalMappingRules', () => {
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'CN=Ab,OU=Cd,O=e', 'ab@cd'],
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'CN=Ab', 'AB'],
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'OU=Ab', 'OU=Ab'],
-    // If `$12` names no existing group, trailing digits are dropped until it does (`$1` followed by "2"). A reference
-    // that names no group at all, such as `$2`, stays literal.
+    // The pattern has only one group. `$2` therefore stays literal, and `$12` means `$1` followed by "2".
     ['RULE:^CN=(.*)$/$1-$2-$12/', 'CN=x', 'x-$2-x2'],
     ['RULE:CN=(.),O=a\\/b/$1\\$1/', 'CN=x,O=a/b', 'x$1'],
     ['RULE:^CN=(.*?),.*$/a,b $1/ , DEFAULT', 'CN=x,O=y', 'a,b x'],
-    // The pattern must match the whole name. Then every match is replaced, including the empty match at the end.
+    // A rule replaces every match of its pattern. `.*` matches the whole name and then the empty string at its end, so
+    // "z" appears twice.
     ['RULE:.*/z/', 'CN=x', 'zz'],
     ['RULE:^CN=(.*)$/$0|$1/', 'CN=X', 'CN=X|X'],
     // Java treats any punctuation character after a backslash as a literal.

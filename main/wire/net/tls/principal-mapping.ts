@@ -78,8 +78,8 @@ function expressions(given: string, rule: string): { whole: RegExp; anywhere: Re
 const ignoresCase = /^\(\?i\)/;
 
 /**
- * Removes the backslashes that JavaScript would reject from a Java pattern. Java allows escaping any punctuation, as in
- * `CN\=(.*)\,`, whereas JavaScript's Unicode mode allows it only for syntax characters.
+ * Adapts the escapes in a Java pattern to JavaScript. Java allows a backslash before any punctuation, as in `CN\=`.
+ * JavaScript's Unicode mode rejects that unless the character has a special meaning.
  */
 function withoutNeedlessEscapes(pattern: string): string {
   return pattern.replaceAll(/\\([^A-Za-z\d])/gsu, (escaped, sign: string) =>
@@ -88,8 +88,8 @@ function withoutNeedlessEscapes(pattern: string): string {
 }
 
 /**
- * Expands a replacement string. `$n` refers to a group, using the longest digit prefix that names an existing one, and
- * is literal if there is none. A backslash escapes the next character.
+ * Expands the group references in a replacement string. `$12` means group 12 if it exists, and otherwise group 1
+ * followed by "2". A reference to a missing group stays literal. A backslash escapes the next character.
  */
 function substituted(replacement: string, groups: readonly (string | undefined)[]): string {
   return replacement.replaceAll(/\\(.)|\$(\d+)/gs, (all, quoted: string | undefined, digits: string | undefined) => {

@@ -145,7 +145,7 @@ describe('TLS listener', () => {
     expect(principals.at(-1)).toBe('User:CN=alice,OU=Ops,O=Acme');
   });
 
-  it('serves a client without a certificate when one is requested, but not when one is required', async () => {
+  it('serves a client without a certificate if client auth is requested, and rejects it if client auth is required', async () => {
     const requested = await start({ clientAuth: 'requested' });
     await ask(requested.server);
     expect(requested.principals).toEqual(['User:ANONYMOUS']);
@@ -173,7 +173,7 @@ describe('TLS listener', () => {
     expect(principals).toEqual([]);
   });
 
-  it('fails verification in a client that trusts a different authority', async () => {
+  it("a client that trusts a different authority rejects the server's certificate", async () => {
     const { server } = await start();
     const { stranger } = await getTestCertificates();
     await expect(ask(server, { ca: stranger.certificate })).rejects.toThrow(/unable to verify the first certificate/);
@@ -231,7 +231,7 @@ describe('incomplete TLS handshakes', () => {
   });
 });
 
-it('a TLS connection serves 20,000 pipelined requests, more than its buffers hold', async () => {
+it('a TLS connection serves 20,000 pipelined requests sent in one write', async () => {
   const { server, principals } = await start();
   const socket = await open(server);
   const requests = 20_000;

@@ -1,5 +1,6 @@
-// Converts BER to DER, which the other modules read. Bouncy Castle (KeyStore Explorer) and Firefox write key stores in
-// BER, where an element may have an indefinite length ended by a marker, and an octet string may be split into parts.
+// Converts BER to DER, because the key store parsers read only DER. Bouncy Castle (used by KeyStore Explorer) and
+// Firefox write key stores in BER. Unlike DER, BER allows elements of indefinite length and octet strings that are
+// split into parts.
 
 import { DerError, parseDerElements, type DerElement } from '../der.ts';
 
@@ -16,7 +17,7 @@ export function berToDer(ber: Buffer): Buffer {
   return elements(ber, 0, ber.length, 0).der;
 }
 
-/** Returns the bytes of an octet string, joining its parts if it is constructed. */
+/** Returns the bytes of an octet string. If BER has split the string into parts, they are joined. */
 export function readOctetString({ tag, content }: Pick<DerElement, 'tag' | 'content'>): Buffer {
   return (tag & constructed) === 0 ? content : Buffer.concat(parseDerElements(content).map(readOctetString));
 }

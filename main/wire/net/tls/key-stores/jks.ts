@@ -13,7 +13,7 @@ const trustedTag = 2;
 /** From this format version on, each certificate is preceded by its type. */
 const typedFrom = 2;
 const digestBytes = 20;
-/** The constant string that Java includes in a JKS store's integrity digest, between the password and the entries. */
+/** A constant that the JKS format includes in its integrity digest. */
 const digestSalt = 'Mighty Aphrodite';
 
 export function isJks(store: Buffer): boolean {
@@ -62,8 +62,8 @@ function bytes(reader: WireReader): Buffer {
 }
 
 /**
- * Decrypts an EncryptedPrivateKeyInfo that uses Sun's proprietary algorithm. It holds a salt, the encrypted key, and a
- * digest of the password and the key.
+ * Decrypts a JKS private key, which is protected by Sun's proprietary algorithm. The encrypted data consists of a salt,
+ * the encrypted key and a SHA-1 checksum.
  */
 function decryptKey(encryptedKey: Buffer, password: string): Buffer {
   const [info] = parseDerElements(encryptedKey);

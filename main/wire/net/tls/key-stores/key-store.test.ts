@@ -1,5 +1,5 @@
-// The fixtures were made with keytool from Java 17, OpenSSL 3 and Bouncy Castle: CN=broker, signed by CN=Test
-// authority.
+// The key store fixtures were made with keytool from Java 17, OpenSSL 3 and Bouncy Castle. They hold a certificate for
+// CN=broker, its issuer CN=Test authority, or both.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ describe('listTrustedCertificates', () => {
     expect(names(listTrustedCertificates(open(file)))).toEqual(['CN=Test authority']);
   });
 
-  it('finds certificates without the password in JKS but not in PKCS #12', () => {
+  it('without a password, finds the certificates of a JKS store but not those of a PKCS #12 store', () => {
     expect(names(listTrustedCertificates(open('trust.jks', null)))).toEqual(['CN=Test authority']);
     expect(listTrustedCertificates(open('trust.p12', null))).toEqual([]);
   });
@@ -53,7 +53,7 @@ it.each([
   'trust.jks',
   'trust.p12',
   'trust-older.p12',
-])('rejects %s with a wrong password or when truncated', (file) => {
+])('rejects %s if the password is wrong or the file is truncated', (file) => {
   const whole = fixture(file);
   expect(() => openKeyStore(whole, 'guess')).toThrow(/password was incorrect/);
   for (let length = 0; length < whole.length; length += 7) {

@@ -22,8 +22,8 @@ export function openKeyStore(bytes: Uint8Array, password: string | null): KeySto
 }
 
 /**
- * The certificates that a store trusts when used as a trust store. As in Java, they include the leaf certificate of
- * each key.
+ * Returns the certificates that a key store trusts when it is used as a trust store. As in Java, they include the leaf
+ * certificate of each private key.
  */
 export function listTrustedCertificates({ keys, trusted }: KeyStore): readonly Buffer[] {
   return [...trusted, ...keys.flatMap(({ chain }) => chain.slice(0, 1))];

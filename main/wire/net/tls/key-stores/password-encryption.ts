@@ -79,7 +79,8 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
   const [salt, iterations, ...optional] = parseDerElements(derivationParameters?.content);
   const [cipherType, iv] = parseDerElements(encryption?.content);
   const cipher = ciphers[decodeObjectIdentifier(cipherType?.content ?? Buffer.alloc(0))];
-  // An optional key length may precede the hash function, which defaults to SHA-1.
+  // The optional PBKDF2 parameters are a key length and a hash function. Only the hash function is a SEQUENCE, and it
+  // defaults to SHA-1.
   const [hashType] = parseDerElements(optional.find(({ tag }) => tag === sequenceTag)?.content ?? Buffer.alloc(0));
   const prf = hashType === undefined ? 'sha1' : pseudoRandomFunctions[decodeObjectIdentifier(hashType.content)];
   if (cipher === undefined || prf === undefined || salt === undefined || iterations === undefined) {
@@ -105,7 +106,7 @@ const purposes = { key: 1, iv: 2, mac: 3 } as const;
 
 type KeySource = { readonly salt: Buffer; readonly iterations: number; readonly keyBytes: number };
 
-/** The key derivation of RFC 7292, appendix B.2. */
+/** Derives a key, an IV or a MAC key from a password, as specified in RFC 7292, appendix B.2. */
 export function derivePkcs12Key(
   { name, bytes, blockBytes }: Digest,
   purpose: keyof typeof purposes,
@@ -130,7 +131,7 @@ function filled(bytes: Buffer, blockBytes: number): Buffer {
   return Buffer.alloc(Math.ceil(bytes.length / blockBytes) * blockBytes, bytes);
 }
 
-/** Sets block to block + addend + 1, treating both as big-endian integers. */
+/** Adds `addend` + 1 to `block` in place. Both buffers are big-endian integers. */
 function addOneMore(block: Buffer, addend: Buffer): void {
   let carry = 1;
   for (let at = block.length - 1; at >= 0; at--) {
@@ -140,7 +141,7 @@ function addOneMore(block: Buffer, addend: Buffer): void {
   }
 }
 
-/** Returns the digest that an AlgorithmIdentifier names. */
+/** Returns the hash function that an ASN.1 AlgorithmIdentifier names. Throws KeyStoreError if it is not supported. */
 export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
   const [type] = parseDerElements(algorithm?.content);
   const name = decodeObjectIdentifier(type?.content ?? Buffer.alloc(0));
@@ -149,7 +150,7 @@ export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
   return digest;
 }
 
-/** Reads an INTEGER of up to six bytes. Returns 0 for any other length. */
+/** Reads a DER INTEGER of one to six bytes. Returns 0 for any other length. */
 export function readDerInteger({ content }: DerElement): number {
   return content.length > 0 && content.length <= 6 ? content.readUIntBE(0, content.length) : 0;
 }

@@ -14,8 +14,8 @@ const encryptedKeyBag = '1.2.840.113549.1.12.10.1.2';
 const certificateBag = '1.2.840.113549.1.12.10.1.3';
 const localKeyId = '1.2.840.113549.1.9.21';
 /**
- * Oracle's attribute for trusted certificates. Java requires it, which is why a trust store made by OpenSSL appears
- * empty.
+ * The attribute that marks a certificate as trusted. Java ignores trust store certificates without it. OpenSSL does not
+ * set it by default, so its trust stores appear empty.
  */
 const trustedKeyUsage = '2.16.840.1.113894.746875.1.1';
 
@@ -49,7 +49,10 @@ export function openPkcs12(store: Buffer, password: string | null): KeyStore {
   };
 }
 
-/** Parses a SEQUENCE of an object identifier and a wrapped value, the shape of ContentInfo, SafeBag and CertBag. */
+/**
+ * Parses a SEQUENCE that starts with a type (an object identifier) and a value. ContentInfo, SafeBag and CertBag all
+ * have this structure.
+ */
 function typed(element: DerElement | undefined): { type: string; value: DerElement; more: DerElement | undefined } {
   const [type, wrapping, more] = parseDerElements(element?.content);
   const [value] = parseDerElements(wrapping?.content);

@@ -1,6 +1,6 @@
 // RC2 decryption in CBC mode (RFC 2268). Key stores from Java 15 and earlier and from OpenSSL 1 encrypt their
-// certificates with it, and OpenSSL 3 no longer provides it. Its weakness does not matter here, because certificates
-// are public.
+// certificates with RC2. It is implemented here because OpenSSL 3 disables it by default. RC2 is weak, but certificates
+// are not secret.
 
 const blockBytes = 8;
 const rotations = [1, 2, 3, 5] as const;
@@ -42,7 +42,7 @@ export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
   return plain.subarray(0, -padding);
 }
 
-/** Expands a key to 64 words, with an effective key length equal to its full length. */
+/** Expands an RC2 key to 64 16-bit words (RFC 2268, section 2). The effective key length is the key's actual length. */
 function expanded(key: Buffer): Uint16Array {
   const bytes = Buffer.alloc(128);
   key.copy(bytes);
@@ -54,7 +54,7 @@ function expanded(key: Buffer): Uint16Array {
   return Uint16Array.from({ length: 64 }, (_, index) => bytes.readUInt16LE(2 * index));
 }
 
-/** Reverses the sixteen mixing rounds and the two mashing rounds between them. */
+/** Decrypts one block by reversing RC2's sixteen "mixing" rounds and two "mashing" rounds (RFC 2268, section 4). */
 function decryptBlock(words: Uint16Array, block: Buffer, into: Buffer): void {
   const state = Uint16Array.from({ length: 4 }, (_, index) => block.readUInt16LE(2 * index));
   const at = (index: number): number => state[index & 3] ?? 0;

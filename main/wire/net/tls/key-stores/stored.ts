@@ -3,7 +3,7 @@
 export type StoredKey = {
   /** The DER-encoded certificate chain, leaf first. */
   readonly chain: readonly Buffer[];
-  /** Decrypts the key and returns it as DER-encoded PKCS #8. Throws KeyStoreError. */
+  /** Decrypts the private key and returns it as DER-encoded PKCS #8. Throws KeyStoreError if the password is wrong. */
   privateKey(password: string): Buffer;
 };
 
@@ -13,7 +13,10 @@ export type KeyStore = {
   readonly trusted: readonly Buffer[];
 };
 
-/** The file is not a key store, or the password is wrong. Messages match Java's where it has an equivalent. */
+/**
+ * Thrown when a key store cannot be read, for example because it is malformed or the password is wrong. The message
+ * matches Java's where Java has an equivalent.
+ */
 export class KeyStoreError extends Error {
   override readonly name = 'KeyStoreError';
   constructor(message: string, cause?: unknown) {
