@@ -1,5 +1,5 @@
-// Every API of Apache Kafka 4.3.1 by key, with the versions that a real Kafka broker and controller advertise. This
-// file describes Kafka. The versions that Highwater serves are computed from its handler tables.
+// Every API of Apache Kafka 4.3.1 by key, with the versions that a real Kafka broker and controller advertise. The
+// versions that Highwater itself serves are not listed here. They are computed from its routes.
 
 import { produceApi } from './messages/produce.ts';
 import { fetchApi } from './messages/fetch.ts';
@@ -190,8 +190,8 @@ export type ApiKey = (typeof ApiKey)[keyof typeof ApiKey];
 
 type Row = readonly [api: Api, broker: string | null, controller: string | null];
 
-// The broker advertises Produce from version 0, although it rejects versions 0 to 2, because librdkafka checks for
-// them.
+// Each API with the versions that Kafka advertises on a broker and on a controller. Kafka advertises Produce from
+// version 0 because librdkafka requires that, but it rejects versions 0 to 2.
 const rows: readonly Row[] = [
   [produceApi, '0-13', null],
   [fetchApi, '4-18', '4-18'],

@@ -14,7 +14,7 @@ import { includesVersion, parseVersions } from './versions.ts';
 import { WireReader } from './wire-reader.ts';
 import { referenceBytesMin } from './wire-writer.ts';
 
-/** Builds a value in which every field of the version has a non-default value. */
+/** Builds a message with a sample value in every field that exists in `version`. */
 function sample(fields: Readonly<Record<string, Field>>, version: number): Record<string, unknown> {
   const values: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(fields)) {
@@ -61,7 +61,10 @@ const hostile: readonly Message<unknown>[] = [
   streamsGroupHeartbeatApi.request,
 ];
 
-/** Decodes the bytes and asserts that the only possible error is a ProtocolError, which it returns. */
+/**
+ * Decodes the bytes and returns the error, or null if decoding succeeds. Fails the test if the error is not a
+ * ProtocolError.
+ */
 function decodeAnything(message: Message<unknown>, version: number, bytes: Buffer): ProtocolError | null {
   try {
     message.decodeFrom(bytes, version);
@@ -84,7 +87,7 @@ describe('decoding malformed input', () => {
       }
     });
 
-    test(`${message.name}: throws nothing but ProtocolError when any byte is replaced by 0x00, 0x7f, 0x80 or 0xff`, () => {
+    test(`${message.name}: replacing any byte with 0x00, 0x7f, 0x80 or 0xff causes no error other than ProtocolError`, () => {
       for (let version = message.versions.min; version <= message.versions.max; version++) {
         const whole = message.encodeToBuffer(version, sample(message.fields, version));
         for (let index = 0; index < whole.length; index++) {
@@ -98,7 +101,7 @@ describe('decoding malformed input', () => {
     });
   }
 
-  test('no API throws anything but ProtocolError for an empty body or one filled with 0xff or 0x7f', () => {
+  test('an empty or garbage body causes no error other than ProtocolError in any API', () => {
     for (const api of apis) {
       for (const message of [api.request, api.response]) {
         for (let version = api.versions.min; version <= api.versions.max; version++) {
@@ -110,7 +113,7 @@ describe('decoding malformed input', () => {
     }
   });
 
-  test('rejects an array length that exceeds the remaining bytes before allocating', () => {
+  test('rejects an array length that exceeds the remaining bytes', () => {
     // A version 0 Metadata request that declares 2^31−1 topics of at least two bytes each.
     const error = decodeAnything(metadataApi.request, 0, Buffer.from('7fffffff0000', 'hex'));
     expect(error?.message).toBe('topics: array of 2147483647 elements does not fit in the 2 bytes left');
@@ -179,7 +182,7 @@ describe('64-bit integers', () => {
     expect(reader.int64()).toBe(5);
   });
 
-  test('a metadata hash keeps all 64 bits', () => {
+  test("round-trips all 64 bits of a consumer group's metadata hash", () => {
     const body = consumerGroupMetadataValue.encodeToBuffer(0, { epoch: 1, metadataHash: -0x7edcba9876543210n });
     expect(consumerGroupMetadataValue.decodeFrom(body, 0).metadataHash).toBe(-0x7edcba9876543210n);
   });
@@ -193,7 +196,7 @@ describe('encoding', () => {
     expect(decoded.maxBytes).toBe(0x7fffffff);
   });
 
-  test('rejects a field that the version lacks unless it is ignorable', () => {
+  test('rejects a field that does not exist in the version, but drops an ignorable one', () => {
     const write = () => produceApi.request.encodeToBuffer(2, {});
     expect(write).toThrow(UnsupportedVersionError);
     expect(() => fetchApi.request.encodeToBuffer(15, { replicaId: 3 })).toThrow(
@@ -234,7 +237,7 @@ describe('encoding', () => {
     );
   });
 
-  test('names the field when a number is out of range, a string is too long or a uuid is invalid', () => {
+  test('names the field in the error for an out-of-range number, an overlong string or an invalid uuid', () => {
     expect(() => fetchApi.response.encodeToBuffer(7, { errorCode: 40_000 })).toThrow(/^errorCode: /);
     expect(() => fetchApi.response.encodeToBuffer(7, { errorCode: 40_000 })).toThrow(ProtocolError);
     expect(() => joinGroupApi.request.encodeToBuffer(6, { groupId: 'x'.repeat(32_768) })).toThrow(

@@ -1,7 +1,8 @@
-// Builds the codec for one version of a message from the codecs of its fields. Fields that the version lacks cost
-// nothing to read. Errors carry the path of the field, and every length is checked before anything is allocated.
+// Builds the codec for one version of a message from the codecs of its fields. Errors carry the path of the field, and
+// every length is checked before anything is allocated.
 //
-// Loops use indexes because iterators allocate until V8 has optimized the code, which never happens on an idle broker.
+// Hot loops use indexes instead of iterators. An iterator allocates memory until V8 has optimized the code, and on an
+// idle broker V8 never does.
 
 import { addFieldPathToError, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
@@ -34,7 +35,10 @@ function isStructFields(element: Field['element']): element is Fields {
   return element !== null && typeof element !== 'string';
 }
 
-/** The value of an absent field. Object defaults are frozen because messages share them. */
+/**
+ * Returns the value that a field has when it is absent. A struct's default is frozen, because all decoded messages
+ * share it.
+ */
 export function fieldDefault(field: Field): unknown {
   if (field.kind !== 'struct' || field.default === null) return field.default;
   return Object.freeze(structDefaults(isStructFields(field.element) ? field.element : {}));
@@ -55,10 +59,7 @@ export function compileIsDefault(field: Field): IsDefault {
   return (value) => value === undefined || (value === null ? field.default === null : isDefault(value));
 }
 
-/**
- * Returns a predicate that checks whether a value equals the field's default. The value must be neither undefined nor
- * null.
- */
+/** Like `compileIsDefault`, for a value that is neither undefined nor null. */
 function isDefaultPresent({ kind, element, default: standard }: Field): IsDefault {
   if (standard === null) return () => false;
   switch (kind) {
@@ -71,8 +72,8 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
       return isDefaultStruct(isStructFields(element) ? element : {});
     case 'int64':
     case 'int64Saturating':
-      // Some Kafka fields default to 2^63−1, which a JavaScript number cannot hold. Highwater represents that default
-      // as 2^53−1, so treat the two values as equal.
+      // Kafka's default for some fields is 2^63−1, which a JavaScript number cannot hold. The schemas here use 2^53−1
+      // instead, so accept both values as the default.
       return (value) => value === standard || (value === 0x7fffffffffffffffn && standard === Number.MAX_SAFE_INTEGER);
     case 'float64':
       return (value) => Object.is(value, standard);
@@ -177,7 +178,7 @@ function writeTagged(writer: WireWriter, values: StructValues, tagged: readonly 
     return;
   }
   const present = tagged.filter((field) => isPresent(field, values));
-  // Known and unknown tags must be written together in ascending order.
+  // Kafka requires tagged fields in ascending order of tag, so merge the known and unknown ones.
   const steps: { tag: number; run: () => void }[] = [
     ...present.map((field) => ({ tag: field.tag, run: () => writeKnownTag(writer, field, values) })),
     ...unknown.map((field) => ({ tag: field.tag, run: () => writeUnknownTag(writer, field) })),
@@ -191,7 +192,7 @@ function isPresent({ name, isDefault }: OptionalField, values: StructValues): bo
 }
 
 function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: StructValues): void {
-  // The size precedes the value, so encode the value into a separate writer first.
+  // A tagged field's size is written before its value. Encode the value separately first to learn its size.
   const scratch = new WireWriter(64);
   try {
     tagged.codec.write(scratch, values[tagged.name]);
@@ -235,8 +236,8 @@ function requireValues(value: unknown): StructValues {
 }
 
 /**
- * A nullable struct is prefixed with a signed byte (−1 for null, otherwise 1). Inside a tag the prefix is a varint (0
- * or 1).
+ * Wraps a struct's codec with the prefix that marks null. The prefix is normally an int8: −1 for null and 1 otherwise.
+ * In a tagged field it is a varint: 0 for null and 1 otherwise.
  */
 function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
   return {
@@ -278,8 +279,8 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
   const element = toFunctionCodec(elementCodec(field.element, version, flexible));
-  // In old message versions, an array element can be encoded in zero bytes. Like Kafka, assume at least one byte per
-  // element when validating the array length.
+  // In old message versions, an array element can take zero bytes. Like Kafka, assume at least one byte per element, so
+  // that a huge array length is still rejected.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;
   const writeElement = element.write;
@@ -291,8 +292,8 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
         if (nullable) return null;
         throw new ProtocolError('must not be null');
       }
-      // Allocate the exact size: a growing array reserves sixteen extra slots, and metadata keeps several arrays per
-      // partition.
+      // Allocate the array at its exact size to save memory. V8 adds sixteen spare slots to an array that grows, and
+      // cluster metadata keeps several arrays per partition.
       const values = new Array<unknown>(count);
       let index = 0;
       try {

@@ -1,4 +1,5 @@
-// The field builders of the schema DSL, one per wire type, and the TypeScript types derived from them.
+// The functions that declare a field in a message schema, such as `int32` and `array`, and the TypeScript types derived
+// from those fields.
 
 import { zeroUuid } from './uuid.ts';
 import type { Bytes } from './wire-writer.ts';
@@ -30,10 +31,13 @@ export type Field<T = unknown> = {
   readonly nullable: string | null;
   readonly tagged: string | null;
   readonly tag: number;
-  /** The value of an absent field. For a struct it is null, or undefined to use the defaults of the struct's fields. */
+  /**
+   * The value that the field has when it is absent. For a struct, undefined means a struct whose fields all have their
+   * defaults.
+   */
   readonly default: unknown;
   readonly ignorable: boolean;
-  /** The versions in which this field uses compact lengths, if they differ from those of the message. */
+  /** The versions in which this field uses compact (varint) lengths. Null means the same versions as the message. */
   readonly flexible: string | null;
   /** The element type of an array, or the fields of a struct. */
   readonly element: PrimitiveKind | Fields | null;
@@ -45,7 +49,10 @@ export type Fields = { readonly [name: string]: Field };
 /** A tagged field that the schema does not define. It is preserved and written back when encoding. */
 export type UnknownTaggedField = { readonly tag: number; readonly data: Buffer };
 
-/** A decoded struct. Every field is present, and those that the decoded version lacks have their defaults. */
+/**
+ * A decoded struct. It has every field of the schema. A field that does not exist in the decoded version has its
+ * default value.
+ */
 export type Struct<F extends Fields> = {
   readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never;
 } & { readonly unknownTaggedFields?: readonly UnknownTaggedField[] | undefined };

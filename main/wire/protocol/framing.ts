@@ -7,8 +7,8 @@ import { FrameSizeError } from './protocol-error.ts';
 const prefixBytes = 4;
 const eagerFrameBytesMax = 1024 * 1024;
 /**
- * The socket reads directly into a frame's buffer only if at least this many bytes of the frame are still missing. For
- * fewer bytes, the extra read call costs more than the copy that it saves.
+ * The socket reads directly into a frame's buffer only if the buffer has at least this many free bytes. For less, the
+ * extra read call costs more than the copy that it saves.
  */
 const roomBytesMin = 16 * 1024;
 
@@ -24,8 +24,8 @@ export class FrameSplitter {
   #frameFilled = 0;
 
   /**
-   * On a server, `frameBytesMax` is `socket.request.max.bytes`. A frame larger than `eagerFrameBytesMax` is not
-   * allocated in full up front. Its buffer grows as bytes arrive, at the cost of copying.
+   * On a server, `frameBytesMax` is `socket.request.max.bytes`. A frame of up to `eagerFrameBytesMax` bytes is
+   * allocated at once. The buffer of a larger frame grows as its bytes arrive.
    */
   constructor(options: { readonly frameBytesMax: number; readonly eagerFrameBytesMax?: number }) {
     this.frameBytesMax = options.frameBytesMax;
@@ -37,7 +37,7 @@ export class FrameSplitter {
     return this.#frame === null ? this.#prefixFilled : prefixBytes + this.#frameFilled;
   }
 
-  /** The declared size of the incomplete frame, or 0 between frames. */
+  /** The size that the incomplete frame's length prefix declares. It is 0 until the next prefix has arrived. */
   get announcedBytes(): number {
     return this.#frame === null ? 0 : this.#frameBytes;
   }
@@ -52,8 +52,9 @@ export class FrameSplitter {
   }
 
   /**
-   * Consumes a chunk and calls `onFrame` for each completed frame, without its prefix and in its own buffer. On an
-   * invalid length it throws FrameSizeError after delivering the earlier frames, and the stream cannot be resumed.
+   * Consumes a chunk of the stream and calls `onFrame` for each frame that it completes. Each frame has its own buffer,
+   * without the length prefix. An invalid length causes FrameSizeError, after which the splitter must not be used
+   * again.
    */
   push(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     let position = 0;

@@ -45,7 +45,7 @@ describe('headers', () => {
     }
   });
 
-  test('reads an ApiVersions header of an unknown version, and writes the response header without tags', () => {
+  test('reads an ApiVersions request header of any version, and always writes response header version 0', () => {
     const bytes = Buffer.from('0012006300000007000163' + '00', 'hex');
     expect(readRequestHeader(new WireReader(bytes))).toMatchObject({ apiVersion: 99, correlationId: 7, clientId: 'c' });
     const { chunks } = encodeResponse(apiVersionsApi, 0, 7, {
@@ -59,7 +59,7 @@ describe('headers', () => {
     expect(apiVersionsApi.response.decode(reader, 3).errorCode).toBe(0);
   });
 
-  test('encodes records by reference and includes them in the frame length', () => {
+  test('encodes large records without copying them, and includes them in the frame length', () => {
     const records = Buffer.alloc(100_000, 1);
     const { chunks, size } = encodeResponse(fetchApi, 12, 1, { responses: [{ partitions: [{ records }] }] });
     expect(chunks.some((chunk) => chunk.buffer === records.buffer && chunk.length === records.length)).toBe(true);
@@ -69,13 +69,13 @@ describe('headers', () => {
 });
 
 describe('API and error tables', () => {
-  test('lists every API once, in key order and under its name', () => {
+  test('lists every API in key order, with the same name and key as in ApiKey', () => {
     expect(apis.map((api) => api.key)).toEqual([...apis.map((api) => api.key)].sort((a, b) => a - b));
     expect(Object.entries(ApiKey)).toEqual(apis.map(({ name, key }) => [name, key]));
     expect(latestStableVersion(requireApiByKey(ApiKey.InitProducerId))).toBe(5);
   });
 
-  test('Kafka advertises Produce from version 0, Metadata only on brokers and Vote only on controllers', () => {
+  test('lists the APIs and versions that Kafka advertises on brokers and on controllers', () => {
     const broker = listKafkaAdvertisedVersions('broker');
     expect(broker[0]).toMatchObject({ versions: { min: 0, max: 13 } });
     expect(listKafkaAdvertisedVersions('controller').some((range) => range.api.key === ApiKey.Metadata)).toBe(false);
@@ -126,10 +126,10 @@ describe('stored records', () => {
   });
 });
 
-test('randomUuid retries an id that starts with a dash and returns an unreserved one', () => {
+test('randomUuid generates another id if the first one starts with a dash', () => {
   let drawn = 0;
   const random = {
-    // The first random bytes encode to a UUID that starts with "-". The bytes returned by later calls do not.
+    // The first call returns bytes that encode to a UUID starting with "-". Later calls return bytes for a valid UUID.
     bytes: (count: number) => new Uint8Array(count).fill(drawn++ === 0 ? 0xfb : 0x11),
   };
   const id = randomUuid(random);

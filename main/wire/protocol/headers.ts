@@ -1,7 +1,8 @@
 // Reads and writes request and response headers, and encodes complete frames (length, header, body).
 //
-// Flexible API versions use request header 2 and response header 1. Older versions use 1 and 0. An ApiVersions response
-// always uses header 0, because the client may not yet know which versions the server supports.
+// Flexible API versions use request header v2 and response header v1. Older API versions use request header v1 and
+// response header v0. An ApiVersions response always uses header v0, because the client may not yet know which versions
+// the server supports.
 
 import { int32At } from '../../core/big-endian.ts';
 import { ApiKey, findApi } from './api-keys.ts';
@@ -20,8 +21,8 @@ export type RequestHeader = {
 };
 
 /**
- * Returns the request header version for an API version. It also works for versions newer than the schema, because an
- * ApiVersions header must be readable in any version.
+ * Returns the request header version for an API version. The API version may be newer than any that Highwater knows,
+ * because the server must be able to respond to any ApiVersions request.
  */
 export function requestHeaderVersion(api: Api, apiVersion: number): number {
   return api.request.isFlexible(apiVersion) ? 2 : 1;

@@ -1,5 +1,6 @@
-// The APIs that are not idempotent and must not be retried while the outcome of the first attempt is unknown. A retry
-// would either change the cluster twice or fail because of the first attempt, for example with TOPIC_ALREADY_EXISTS.
+// The admin APIs that are not idempotent. Their requests must not be retried while the outcome of the first attempt is
+// unknown. A retry could change the cluster twice, or fail because the first attempt succeeded (for example with
+// TOPIC_ALREADY_EXISTS).
 
 import { addRaftVoterApi } from './messages/add-raft-voter.ts';
 import { alterPartitionReassignmentsApi } from './messages/alter-partition-reassignments.ts';
@@ -33,10 +34,7 @@ const nonIdempotentKeys: ReadonlySet<number> = new Set([
   removeRaftVoterApi.key,
 ]);
 
-/**
- * Whether repeating a request of this API is unsafe. Returns false for reads and for other idempotent APIs, such as
- * those that set a configuration value.
- */
+/** Whether this is an admin API whose requests are unsafe to repeat, such as CreateTopics. */
 export function isNonIdempotent(api: { readonly key: number }): boolean {
   return nonIdempotentKeys.has(api.key);
 }

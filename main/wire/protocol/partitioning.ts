@@ -8,14 +8,17 @@ export function javaStringHash(text: string): number {
   return hash;
 }
 
-/** Partition of `__consumer_offsets` or `__transaction_state` that a group or transactional id belongs to. */
+/**
+ * Returns the partition of a coordinator's internal topic for a group id, a transactional id or a share coordinator
+ * key.
+ */
 export function coordinatorPartition(id: string, partitionCount: number): number {
   const hash = javaStringHash(id);
-  // Kafka's abs maps the smallest int32, which has no positive counterpart, to 0.
+  // Like Kafka's `Utils.abs`, map the smallest int32 to 0, because it has no positive counterpart.
   return (hash === -0x80000000 ? 0 : Math.abs(hash)) % partitionCount;
 }
 
-/** The key that determines the partition of `__share_group_state`. */
+/** Returns the key that assigns a share partition to a partition of `__share_group_state`. */
 export function shareCoordinatorKey(groupId: string, topicId: string, partition: number): string {
   return `${groupId}:${topicId}:${partition}`;
 }
@@ -23,7 +26,7 @@ export function shareCoordinatorKey(groupId: string, topicId: string, partition:
 const multiplier = 0x5bd1e995;
 const seed = 0x9747b28c;
 
-/** The signed 32-bit murmur2 hash of the first `length` bytes, as Kafka's clients compute it. */
+/** Returns the signed 32-bit murmur2 hash of the first `length` bytes of a key, as Kafka's Java client computes it. */
 export function murmur2(key: Uint8Array, length = key.length): number {
   let hash = seed ^ length;
   const wholeBytes = length & ~3;
@@ -47,7 +50,7 @@ export function murmur2(key: Uint8Array, length = key.length): number {
   return hash ^ (hash >>> 15);
 }
 
-/** Partition that Kafka's default partitioner gives a record with this key. */
+/** Returns the partition that Kafka's default partitioner chooses for a record with this key. */
 export function partitionOfKey(key: Uint8Array, partitionCount: number): number {
   return partitionOfHash(murmur2(key), partitionCount);
 }

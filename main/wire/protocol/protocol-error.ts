@@ -1,12 +1,15 @@
 // The errors of encoding and decoding. ProtocolError means that bytes or a value do not match the schema.
 // UnsupportedVersionError means that the requested version does not exist or lacks a field.
 
-/** Malformed input, or a value that cannot be encoded. Kafka closes the connection in these cases. */
+/** Thrown for malformed input, or for a value that cannot be encoded. */
 export class ProtocolError extends Error {
   override readonly name: string = 'ProtocolError';
   /** The error message without the field path. */
   readonly detail: string;
-  /** The path of the field, such as `topics[3].partitions[0].fetchOffset`. Empty outside a message. */
+  /**
+   * The path of the field that caused the error, such as `topics[3].partitions[0].fetchOffset`. Empty if the error
+   * concerns no particular field.
+   */
   field = '';
 
   constructor(detail: string, options?: ErrorOptions) {
@@ -33,7 +36,10 @@ export class FrameSizeError extends ProtocolError {
   }
 }
 
-/** The version is not defined for this message, or lacks a field that was set (error code 35). */
+/**
+ * Thrown when a message does not have the requested version, or when a field is set that does not exist in that
+ * version. It corresponds to UNSUPPORTED_VERSION (35).
+ */
 export class UnsupportedVersionError extends ProtocolError {
   override readonly name: string = 'UnsupportedVersionError';
 }

@@ -11,7 +11,7 @@ import { WireWriter } from './wire-writer.ts';
 export * from './fields.ts';
 export type { VersionRange };
 
-/** Bytes ready to send, in order. */
+/** An encoded frame as a list of buffers, with their total size in bytes. */
 export type EncodedChunks = { readonly chunks: readonly Buffer[]; readonly size: number };
 
 export type MessageSpec<F extends Fields> = {
@@ -53,7 +53,7 @@ export class Message<T> {
     return codec;
   }
 
-  /** Reads the body at the reader's position. Throws ProtocolError naming the field. */
+  /** Decodes a message body at the reader's position. Throws ProtocolError, with the path of the invalid field. */
   decode(reader: WireReader, version: number): T {
     return this.#codec(version).read(reader) as T;
   }
@@ -68,7 +68,8 @@ export class Message<T> {
   }
 
   /**
-   * Encodes the body into a single buffer, for stored records and tests. Requests and responses use headers.ts instead.
+   * Encodes the message body into a single buffer, without a header. To encode a request or response frame, use
+   * headers.ts.
    */
   encodeToBuffer(version: number, value: Writable<T>): Buffer {
     const writer = new WireWriter();

@@ -1,6 +1,6 @@
-// Generates source code for a reader and a writer per struct and version. A single generic function would access fields
-// by varying names, which V8 cannot optimize. The generated code contains only field and method names from the schemas,
-// and never data from the network.
+// Generates JavaScript source for one read function and one write function per struct and version. This is faster than
+// a generic function, whose field accesses V8 cannot optimize. The generated code contains only field and method names
+// from the schemas, and never data from the network.
 
 import { addFieldPathToError } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
@@ -10,7 +10,9 @@ export type StructValues = Record<string, unknown>;
 type Read<T = unknown> = (reader: WireReader) => T;
 type Write<T = unknown> = (writer: WireWriter, value: T) => void;
 
-/** The codec for one value: either method names of WireReader and WireWriter, or custom functions. */
+/**
+ * The codec for one value. `read` and `write` are either functions or the names of WireReader and WireWriter methods.
+ */
 export type ValueCodec = {
   /** The minimum encoded size. */
   readonly bytesMin: number;
@@ -23,16 +25,19 @@ export type FunctionCodec = { readonly bytesMin: number; readonly read: Read; re
 export type StructField = {
   readonly name: string;
   readonly default: unknown;
-  /** Null if the field is not encoded inline, because this version lacks it or stores it as a tagged field. */
+  /** The field's codec. Null if the field does not exist in this version, or if it is a tagged field. */
   readonly codec: ValueCodec | null;
 };
 
 export type Struct = {
   /** The fields in schema order, which is also their order on the wire. */
   readonly fields: readonly StructField[];
-  /** Reads the tagged fields, and is called only if there are any. Null in versions without tagged fields. */
+  /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
-  /** Rejects fields that the version lacks and writes the tagged fields. Called only if a non-inline field is set. */
+  /**
+   * Writes the tagged fields, and rejects fields that do not exist in this version. It is called only if the value has
+   * a field of either kind.
+   */
   readonly writeRest: Write<StructValues>;
 };
 
@@ -83,7 +88,8 @@ export function compileStructWriter({ fields, readTagged, writeRest }: Struct): 
 }
 
 /**
- * Converts method names to functions, for values that are not inline struct fields, such as array elements and tags.
+ * Converts a codec that names WireReader and WireWriter methods into one that has functions. Array elements and tagged
+ * fields need this form.
  */
 export function toFunctionCodec(codec: ValueCodec): FunctionCodec {
   const { bytesMin, read, write } = codec;

@@ -26,7 +26,7 @@ export type TopicRegex = {
   isIn(text: string): boolean;
 };
 
-/** Compiles an RE2 expression. Throws InvalidRegex, with RE2's error message for a syntax error. */
+/** Compiles an RE2 expression. Throws InvalidRegex if the expression is too large or has a syntax error. */
 export function compileTopicRegex(source: string): TopicRegex {
   const { RE2JS, RE2JSSyntaxException } = load('re2js') as typeof Re2;
   if (stepsOf(source) > stepsMax) throw new InvalidRegex('expression is too large');
@@ -43,11 +43,11 @@ const parts =
   /\\[pP](?:\{[^}]*\}|.)|\\Q[^]*?(?:\\E|$)|\\[^]|\[\^?\]?(?:\\[^]|\[:\^?\w+:\]|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|[^]/g;
 
 /**
- * Estimates an upper bound on the compiled size. `a{1000}` is a thousand steps, and 300 such terms take seconds to
- * compile. Syntax errors are left for RE2 to report.
+ * Estimates the compiled size of an expression, in which `a{1000}` counts as 1,000 steps. The size is checked before
+ * compiling, because 300 such terms take seconds to compile.
  */
 function stepsOf(source: string): number {
-  /** The step count of each open group, innermost last. */
+  /** The number of steps in each enclosing pair of parentheses, innermost last. */
   const groups = [0];
   let last = 0;
   const add = (steps: number): void => {

@@ -1,4 +1,4 @@
-// Version ranges in the notation of the schemas.
+// Version ranges as the message schemas write them, such as `3-9` and `4+`.
 
 export type VersionRange = { readonly min: number; readonly max: number };
 

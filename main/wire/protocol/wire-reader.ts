@@ -1,5 +1,5 @@
-// Reads Kafka's wire types from a frame. 64-bit integers become numbers. A value that a number cannot hold is rejected,
-// clamped (by the saturating reader) or, in wide mode, returned as a bigint.
+// Reads Kafka's wire types from a frame. 64-bit integers are returned as JavaScript numbers. By default, a value
+// outside ±(2^53−1) is rejected. See `int64Saturating`, `int64Exact` and the `wide` option for the alternatives.
 
 import { int16At, int32At, int64At, int8At, uint32At } from '../../core/big-endian.ts';
 import { readVarint64 } from '../../core/base-128.ts';
@@ -12,7 +12,10 @@ const highMax = 0x1fffff;
 const highMin = -0x200000;
 
 export type WireReaderOptions = {
-  /** Returns 64-bit integers outside ±(2^53−1) as bigint instead of throwing. Used by the conformance runner. */
+  /**
+   * If true, 64-bit integers outside ±(2^53−1) are returned as bigint instead of causing an error. Used where the exact
+   * value must be displayed or compared.
+   */
   readonly wide?: boolean;
 };
 
@@ -76,7 +79,10 @@ export class WireReader {
     return this.#int64BeyondHigh(start);
   }
 
-  /** Like `int64`, but clamps to ±(2^53−1). A fetch offset of 2^63−1 is out of range, but the frame is still valid. */
+  /**
+   * Like `int64`, but clamps the value to ±(2^53−1) instead of throwing. For example, a Fetch at offset 2^63−1 must get
+   * an error response, not a closed connection.
+   */
   int64Saturating(): number {
     const start = this.take(8);
     if (this.wide) return this.#wideSaturating(start);
@@ -100,9 +106,8 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Reads a field of type `int64Saturating` when the `wide` option is set. Values of magnitude 2^53−1 or more are
-  // returned as bigint. Returning 2^53−1 itself as a bigint distinguishes a value that was really sent from the field
-  // default 2^63−1, which Highwater represents as the number 2^53−1.
+  // Implements `int64Saturating` when the `wide` option is set. A value of ±(2^53−1) or beyond is returned as a bigint.
+  // This includes 2^53−1 itself, because the schemas use that number to represent Kafka's default of 2^63−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);
@@ -192,7 +197,7 @@ export class WireReader {
     return length < 0 ? null : this.raw(length);
   }
 
-  /** The next `length` bytes as a view. */
+  /** Reads the next `length` bytes as a view of the frame, without copying. */
   raw(length: number): Buffer {
     const start = this.take(length);
     return this.buffer.subarray(start, start + length);

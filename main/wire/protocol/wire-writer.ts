@@ -30,7 +30,7 @@ export class WireWriter {
   readonly #chunks: Buffer[] = [];
   #chunksBytes = 0;
   #block: Buffer;
-  /** Start of the part of the current block that has not been added to the chunks yet. */
+  /** The position in the current block up to which its bytes have been added to `#chunks`. */
   #start = 0;
   #position = 0;
 
@@ -228,7 +228,6 @@ export class WireWriter {
     this.#chunksBytes += part.length;
   }
 
-  /** Appends the contents of another writer. */
   append(other: WireWriter): void {
     for (const chunk of other.chunks()) this.#part(chunk);
   }

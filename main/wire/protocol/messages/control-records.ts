@@ -1,5 +1,5 @@
-// The keys and values of control records. All are written at version 0, although LeaderChangeMessage also defines
-// version 1.
+// The schemas of the keys and values of control records. Kafka writes all of them as version 0, although
+// LeaderChangeMessage also defines version 1.
 
 import { array, int16, int32, int64, message, string, struct, uint16, uuid, type DecodedOf } from '../schema.ts';
 

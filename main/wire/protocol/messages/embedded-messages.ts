@@ -1,5 +1,5 @@
-// Messages embedded in byte fields of other messages: the consumer protocol's subscription and assignment, and the
-// default principal.
+// The schemas of messages that are embedded in byte fields of other messages. These are a consumer's subscription and
+// assignment, and the principal in an Envelope request.
 
 import { array, bool, bytes, int32, message, string, type DecodedOf } from '../schema.ts';
 

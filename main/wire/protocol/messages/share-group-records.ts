@@ -1,4 +1,5 @@
-// The share group keys and values of `__consumer_offsets`. group-coordinator-records.ts lists all record types.
+// The schemas of the share group records in `__consumer_offsets`. See group-coordinator-records.ts for the list of all
+// record types.
 
 import { array, int32, int64, int64Exact, int8, record, string, uuid, type DecodedOf } from '../schema.ts';
 

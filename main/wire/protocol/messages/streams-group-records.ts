@@ -1,4 +1,5 @@
-// The streams group keys and values of `__consumer_offsets`. group-coordinator-records.ts lists all record types.
+// The schemas of the streams group records in `__consumer_offsets`. See group-coordinator-records.ts for the list of
+// all record types.
 
 import {
   array,

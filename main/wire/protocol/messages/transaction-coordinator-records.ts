@@ -50,7 +50,6 @@ export type TransactionCoordinatorRecord = {
   readonly value: TransactionLogValue | null;
 };
 
-/** The key and value schemas of the only record type. */
 export const transactionCoordinatorRecords = new CoordinatorRecordFamily<TransactionCoordinatorRecord>([
   { name: 'TransactionLog', key: transactionLogKey, value: transactionLogValue },
 ]);
