@@ -6,9 +6,9 @@ import axe, { type AxeResults, type ElementContext, type RunOptions } from 'axe-
 type AxeInPage = { readonly axe: { run(context: ElementContext, options: RunOptions): Promise<AxeResults> } };
 
 /**
- * axe with two speed patches. Stock axe spends half of its time storing the six components of each color in WeakMaps
- * and parsing the same few colors for every element. This version stores the components on the object itself and caches
- * parsed colors.
+ * axe's source with two patches for speed. Unpatched, axe spends half of its time on WeakMap lookups for color
+ * components and on parsing the same colors repeatedly. The patches replace the WeakMaps with plain properties and
+ * cache the parsed colors.
  */
 const quickAxe = `((WeakMap) => { ${axe.source} })(class {
   #key = Symbol();
@@ -33,8 +33,8 @@ const quickAxe = `((WeakMap) => { ${axe.source} })(class {
 
 const colourRules = ['color-contrast', 'link-in-text-block'];
 /**
- * axe's color rules take most of its time, so `npm test` disables them by default. They run only in tests that request
- * them explicitly.
+ * The color rules take most of axe's time, so they are off by default when HIGHWATER_QUICK_TESTS is set, as in `npm
+ * test`. A test can still request them by name.
  */
 const defaultRules: RunOptions =
   process.env['HIGHWATER_QUICK_TESTS'] === undefined
@@ -60,8 +60,8 @@ async function faultsOf(page: Page, context: ElementContext, options: RunOptions
 }
 
 /**
- * Expects no axe violations. `what` names the page's state in the failure message. `within` is a selector, or null for
- * the whole document including its head.
+ * Expects no axe violations. `what` describes the page's state in the failure message. `within` is the selector of the
+ * part to check, or null for the whole document.
  */
 export async function expectAccessible(
   page: Page,
@@ -69,7 +69,7 @@ export async function expectAccessible(
   within: string | null = 'main',
   rules: readonly string[] = [],
 ): Promise<void> {
-  // Skipping the details of passed rules saves a third of the time.
+  // Request details only for violations, which saves a third of the time.
   const options: RunOptions = {
     resultTypes: ['violations'],
     ...(rules.length === 0 ? defaultRules : { runOnly: [...rules] }),
@@ -77,9 +77,12 @@ export async function expectAccessible(
   expect(await faultsOf(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
 }
 
-/** Checks all rules in the dark theme, and only the color rules in the light theme, where nothing else differs. */
+/**
+ * Runs the default rules in the dark theme. In the light theme it runs only the color rules, because nothing else
+ * differs.
+ */
 export async function expectAccessibleInBothThemes(page: Page, what = '', within: string | null = null): Promise<void> {
-  // Reduced motion disables the fade between themes, which would produce intermediate colors.
+  // Request reduced motion to disable the fade between themes, during which axe would measure intermediate colors.
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await expectAccessible(page, `${what} (light)`, within, colourRules);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });

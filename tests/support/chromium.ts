@@ -16,8 +16,8 @@ export function findChromiumPath(): string | undefined {
 }
 
 /**
- * Features that Playwright disables. They are repeated here because Chromium uses only the last `--disable-features`
- * flag.
+ * The Chromium features that Playwright disables. Our `--disable-features` flag must repeat them, because it replaces
+ * Playwright's flag.
  */
 const playwrightsFeatures = [
   'AutoDeElevate',
@@ -35,7 +35,10 @@ const playwrightsFeatures = [
   'ThirdPartyStoragePartitioning',
   'Translate',
 ];
-/** Address bar features. Every window loads their internal pages, which takes longer than loading the app. */
+/**
+ * Address bar features to disable. They load internal pages in every new window, which takes longer than loading the
+ * app.
+ */
 const addressBar = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'];
 
 /**

@@ -69,7 +69,7 @@ export class TestCluster {
     return TestCluster.start('up', '--json', ...(args.includes('--port') ? [] : ['--port', '0']), ...args);
   }
 
-  /** Runs any command line that prints the ready line. */
+  /** Starts a cluster with any `highwater` command that prints the JSON ready line, such as `app --json`. */
   static async start(...all: string[]): Promise<TestCluster> {
     const supervisor = spawn(process.execPath, [cliPath, ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     const output = { text: '' };
@@ -121,8 +121,8 @@ export class TestCluster {
   }
 
   /**
-   * Waits until the given brokers (by default all running ones) have applied the newest metadata that any broker has
-   * now. As in Kafka, the controller acknowledges a change shortly before the brokers learn of it.
+   * Waits until the given brokers (by default all running ones) have caught up with the newest metadata on any broker.
+   * Call it after an admin change: as in Kafka, the controller acknowledges a change before the brokers learn of it.
    */
   async untilInformed(...ids: number[]): Promise<void> {
     const running = (await this.status()).brokers.filter(({ process }) => process === 'running');
@@ -159,7 +159,7 @@ export function createTemporaryDirectory(): { path: string; remove(): void } {
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }
 
-/** The pause between polls. Each status serializes the whole cluster, so polling without a pause would slow it down. */
+/** The pause between polls. Without it, the status requests would slow the cluster down. */
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
 
 /** Polls until the condition holds. Tests use this to wait for a condition instead of a fixed time. */

@@ -3,8 +3,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Returns live counts of the sent WebSocket frames that contain `text`, and of the received cluster updates. Call it
- * before the page navigates.
+ * Returns two live counters: the page's sent WebSocket frames that contain `text`, and its received cluster updates.
+ * Call it before the page navigates.
  */
 export function countFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
   const seen = { sent: 0, deltas: 0 };

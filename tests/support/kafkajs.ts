@@ -48,9 +48,8 @@ export type ConsumedRecord = {
 const passing = ['LEADER_NOT_AVAILABLE', 'NOT_LEADER_FOR_PARTITION'];
 
 /**
- * Returns the high watermark of each partition, retrying on leadership errors. A newly elected leader may not know of
- * its election yet, or cannot report a high watermark until its followers have fetched. Kafka's own clients retry in
- * that case, but kafkajs does not.
+ * Returns the high watermark of each partition. It retries on leadership errors, which are normal right after an
+ * election and which kafkajs does not retry itself.
  */
 async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>> {
   let ends = new Map<number, number>();

@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest';
 
 type Reply = { readonly status: number; readonly body?: unknown; readonly headers?: Readonly<Record<string, string>> };
 
-/** Returns the server's `host:port`. */
+/** Starts the server on a free loopback port and returns its `host:port`. */
 export async function listenOnLoopback(server: Server): Promise<string> {
   const sockets = new Set<Socket>();
   server.on('connection', (socket) => sockets.add(socket));

@@ -1,5 +1,6 @@
-// Packages the app for Linux with electron-builder, offline. Electron is replaced by a stub that contains only its fuse
-// block. The result shows whether the configuration is valid, which files are packaged and how the fuses are set.
+// Packages the app for Linux with electron-builder, offline. The Electron executable is replaced by a stub that
+// contains only the fuses (Electron's build-time feature switches). Tests can then check the configuration, the
+// packaged files and the fuse values.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -42,8 +43,8 @@ export type PackagedApp = {
   /** The arguments passed to fpm, which builds the Debian package. */
   readonly debian: readonly string[];
   /**
-   * Path of the main bundle. The archive is extracted to a directory named app.asar, which is how Electron's file
-   * system presents it.
+   * The path of the main bundle after extracting the asar archive. The target directory is named app.asar, so paths
+   * look as they do inside Electron.
    */
   readonly main: string;
 };
@@ -89,8 +90,8 @@ function writeStub(directory: string): string {
   mkdirSync(join(directory, 'resources'));
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
-  // Each Electron fuse starts at the opposite of its desired value, so that the test detects a fuse that packaging did
-  // not set.
+  // The stub's fuses start at the opposite of their desired values, so that the test fails if packaging leaves one
+  // unchanged.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseMark}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);

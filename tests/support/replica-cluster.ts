@@ -113,7 +113,7 @@ export class ReplicaNode {
     });
     const counters = { produceRequests: 0, failedProduceRequests: 0, fetchRequests: 0 };
     const { replicas } = this;
-    // This setup has no transaction coordinator.
+    // Transaction verification always fails, because this cluster has no transaction coordinator.
     const transactionVerification = new TransactionVerification({
       clock,
       coordinatorOf: () => null,
@@ -172,7 +172,10 @@ export class ReplicaCluster {
   readonly logConfig: LogConfig;
   readonly problems: unknown[] = [];
   readonly nodes = new Map<number, ReplicaNode>();
-  /** Fetches use their own connections, as in real clients, so that a long poll cannot delay a Produce response. */
+  /**
+   * Fetch requests use the `consumer` connections and all other requests use `client`, so that a long poll cannot delay
+   * a Produce response.
+   */
   private readonly client: NodeConnections;
   private readonly consumer: NodeConnections;
 

@@ -1,5 +1,5 @@
-// Writes the results of long-running commands to pages in docs/reports. Only the section between a page's markers is
-// replaced, with the results, the date and the machine.
+// Writes measured results into the pages in docs/reports. It replaces only the section between a page's marker
+// comments, and adds the date and a description of the machine.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';

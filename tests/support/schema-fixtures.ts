@@ -1,4 +1,4 @@
-// Sample schemas, and schemas whose types form a long chain.
+// Schemas for tests: sample files, and generated schemas with a long chain of type references.
 
 import { readFileSync } from 'node:fs';
 
@@ -8,7 +8,10 @@ export function readSchemaFixture(name: string): string {
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
 
-/** Builds a schema of `length` types, each of which has `width` optional fields of the next type. */
+/**
+ * Builds a schema with a chain of `length` types. Each type has `width` fields of the next type, and the last type
+ * refers to itself.
+ */
 export function buildChainedTypesSchema(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
   const next = (index: number): string => `T${Math.min(index + 1, length - 1)}`;
   if (kind === 'PROTOBUF') {

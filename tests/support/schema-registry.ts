@@ -2,7 +2,7 @@
 
 import type { SchemaReferenceView } from '../../main/contract/endpoints/schemas.ts';
 
-/** Registers a schema and returns its id. */
+/** Resolves with the schema's id. */
 export async function registerSchema(
   registryUrl: string,
   subject: string,

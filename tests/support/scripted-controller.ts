@@ -175,7 +175,7 @@ export class ScriptedController {
 
   // ── Requests from brokers ──
 
-  /** Validates the request after a simulated network delay, and responds after another. */
+  /** Handles an AlterPartition request, with a simulated network delay in each direction. */
   alterPartition(from: BrokerId, request: AlterPartitionRequest): Promise<AlterPartitionResponse> {
     this.alterPartitionCount++;
     return new Promise((resolve, reject) => {

@@ -1,4 +1,5 @@
-// A minimal share group member that joins and sends heartbeats. No client library in this repository supports KIP-932.
+// A minimal share group member (KIP-932) that joins and sends heartbeats. It uses the raw protocol, because kafkajs
+// does not support share groups.
 
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../main/wire/protocol/messages/find-coordinator.ts';

@@ -11,9 +11,9 @@ export type AdvanceableClock = Clock & {
 };
 
 /**
- * Creates a clock that does not advance on its own. A timer of up to `skippedMsMax` fires immediately and moves the
- * clock to its deadline. Longer timers, such as request timeouts, fire only when `advance` moves the clock past their
- * deadline.
+ * Creates a clock that does not follow real time. A timer that is due within `skippedMsMax` fires immediately and moves
+ * the clock to its deadline. A longer timer, such as a request timeout, fires only once the clock has been moved past
+ * its deadline.
  */
 export function createAdvanceableClock(skippedMsMax: number): AdvanceableClock {
   const real = nodeClock();

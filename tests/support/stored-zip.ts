@@ -15,7 +15,7 @@ export function buildUncompressedZip(files: readonly ZipEntry[]): Buffer {
   for (const { name, text, isExecutable = false } of files) {
     const [path, content] = [Buffer.from(name), Buffer.from(text)];
     const shared = Buffer.alloc(26);
-    shared.writeUInt16LE(20, 0); // Version needed to extract.
+    shared.writeUInt16LE(20, 0); // The minimum ZIP version needed to extract the file: 2.0.
     shared.writeUInt32LE(crc32(content), 10);
     shared.writeUInt32LE(content.length, 14);
     shared.writeUInt32LE(content.length, 18);

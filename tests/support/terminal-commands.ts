@@ -1,4 +1,5 @@
-// Runs the client commands in the test's process, which is much cheaper than starting `highwater` for each.
+// Runs the CLI's client commands, such as `produce` and `consume`, inside the test's process. This is much cheaper than
+// starting `highwater` for each.
 
 import { run as acl } from '../../app/cli/commands/acl.ts';
 import { run as consume } from '../../app/cli/commands/consume.ts';
@@ -16,7 +17,10 @@ export type CommandRunner = (
   io?: Parameters<typeof runCaptured>[2],
 ) => Promise<CapturedRun>;
 
-/** Returns a function that runs a command line on a cluster. A line given as a string is split at spaces. */
+/**
+ * Returns a function that runs a command line with the `target` options appended, such as `--data DIR`. A command line
+ * given as a string is split at spaces.
+ */
 export function createCommandRunner(...target: string[]): CommandRunner {
   return (line, io) => {
     const [name, ...args] = typeof line === 'string' ? line.split(' ') : line;

@@ -21,7 +21,10 @@ export class SmokeTestCluster {
     this.#running = running;
   }
 
-  /** Starts a cluster in `data`, a directory name below the system's folder. Existing data is resumed. */
+  /**
+   * Starts a cluster in the subdirectory `data` of the system's test directory, and resumes any cluster that is already
+   * there.
+   */
   static async up(system: SystemUnderTest, data: string): Promise<SmokeTestCluster> {
     const directory = `${system.folder.there}${system.folder.there.includes('\\') ? '\\' : '/'}${data}`;
     const settings = ['--config', 'log.cleaner.backoff.ms=200'];

@@ -83,8 +83,8 @@ async function compact(cluster: SmokeTestCluster): Promise<string> {
 }
 
 /**
- * Repeatedly deletes a topic right after writing to it. This is risky on Windows, which cannot rename a directory that
- * has an open file, because each segment roll keeps the previous segment open for a sync.
+ * Repeatedly deletes a topic right after writing to it, while a rolled segment may still be open for syncing. Windows
+ * cannot rename a directory that contains an open file, and the brokers must survive this.
  */
 async function deleteAgainAndAgain(cluster: SmokeTestCluster): Promise<void> {
   const topic = 'short-lived';

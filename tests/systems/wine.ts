@@ -13,7 +13,7 @@ export const defaultWineFolder = join(
   'windows',
 );
 const nodeVersion = '22';
-/** Rust's runtime gets random bytes from this library, which Wine 8 lacks. */
+/** A Windows library that native modules written in Rust need for random bytes. Wine 8 does not include it. */
 const randomLibrary = 'bcryptprimitives.dll';
 const compiler = 'x86_64-w64-mingw32-gcc';
 

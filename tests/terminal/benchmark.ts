@@ -1,7 +1,8 @@
-// Times `highwater consume` beside kcat, and `highwater topic list`, on a new one-broker cluster. Needs Linux, kcat, a
-// build, and 1 GB of temporary space for the default million records. Exit code 1 if a target is missed.
+// Compares the speed of `highwater consume` with kcat, and times `highwater topic list`, on a new one-broker cluster.
+// It exits with code 1 if a target is missed. Needs Linux, kcat, a build, and 1 GB of temporary space for the default
+// million records.
 //
-//   npm run bench-terminal -- [--records N] [--runs N]
+// npm run bench-terminal -- [--records N] [--runs N]
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -40,7 +41,7 @@ async function measure(...command: string[]): Promise<Measurement> {
       const status = readFileSync(`/proc/${Number.parseInt(stderr)}/status`, 'utf8');
       peakKilobytes = Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? peakKilobytes);
     } catch {
-      // The command has not started yet, or has ended.
+      // There is no memory figure to read if the command has not started yet or has already exited.
     }
   }, memoryPollMs);
   await once(shell, 'close').finally(() => clearInterval(timer));
@@ -79,7 +80,8 @@ try {
   const kcat = ['kcat', '-C', '-b', bootstrap, '-t', 'bench', '-e', '-q'];
   const results = {
     kcat: await median(runs, ...kcat),
-    // By default, librdkafka pauses for a second whenever its queue is full, and its last fetch waits 500 ms.
+    // Also measure kcat without two delays that librdkafka has by default: a one-second pause whenever its queue is
+    // full, and a 500 ms wait in its last fetch.
     'kcat, tuned': await median(
       runs,
       ...kcat,

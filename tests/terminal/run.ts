@@ -1,8 +1,8 @@
-// Runs each client command on one Apache Kafka broker, and checks the results with Kafka's own tools and with kcat.
-// Needs Java, kcat, a build and the jars of a Kafka distribution, including kafka-tools. Apache Kafka has no schema
-// registry, so the schema commands use a Highwater cluster's.
+// Runs the CLI's client commands against an Apache Kafka broker, and checks the results with Kafka's own tools and with
+// kcat. The schema commands use a Highwater registry, because Apache Kafka has none. Needs Java, kcat, a build and the
+// jars of a Kafka distribution, including kafka-tools.
 //
-//   npm run terminal -- --kafka DIRECTORY_OF_JARS
+// npm run terminal -- --kafka DIRECTORY_OF_JARS
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

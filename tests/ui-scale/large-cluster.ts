@@ -1,5 +1,5 @@
-// Builds the largest cluster that the app must handle: many partitions, one long topic, a group with many members, a
-// hundred client quotas, users, open transactions and steady traffic.
+// Builds the largest cluster that the app must handle. It has many partitions, one topic with millions of records, a
+// group with many members, client quotas, users, open transactions and steady traffic.
 
 import type { Consumer, Producer, Transaction } from 'kafkajs';
 import type { QuotaKey } from '../../main/contract/endpoints/access.ts';
@@ -54,7 +54,8 @@ export async function createTopics(client: ContractClient, size: ClusterSize): P
 }
 
 /**
- * Fills the long topic with small records. Batches of 10,000 write ten million records in a minute instead of an hour.
+ * Fills the topic `long` with small records. With 10,000 records per batch, writing ten million takes a minute instead
+ * of an hour.
  */
 export async function fillLongTopic(client: ContractClient, records: number): Promise<void> {
   let left = Math.ceil(records / recordsPerBatch);

@@ -26,7 +26,8 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Views of the quorum"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },
-  // Brokers record requests only while this screen is open, so do not wait for a row.
+  // Wait for the list itself instead of a row. Brokers trace requests only while this screen is open, so the list
+  // starts empty.
   { name: 'Requests', hash: '#/requests', ready: '[aria-label="Requests, newest first"]' },
   { name: 'Drills', hash: '#/drills', ready: 'nav[aria-label="Drills"]' },
   { name: 'Drills: on call', hash: '#/drills/on-call', ready: 'main section[aria-label="On call"]' },

@@ -182,8 +182,8 @@ function restart(status: RecordedConnectorStatus, query: URLSearchParams): Respo
 }
 
 /**
- * Responds with a plugin's recorded config definitions. If the request has a body, checks that config for missing
- * required settings instead.
+ * Handles the config requests for a connector plugin. Without a body, it returns the recorded config definitions. With
+ * a body, it validates that config and reports missing required settings.
  */
 function plugin(className: string, body: string): Response {
   const notes: Config = {

@@ -15,8 +15,8 @@ const recordings = readFileSync(new URL('recorded-responses.jsonl', import.meta.
   .split('\n');
 
 /**
- * Returns a fresh copy of the first recorded request and response that is labeled `note` and whose request path ends
- * with `pathEnd`.
+ * Finds the first recorded request and response with the label `note` and a path that ends with `pathEnd`. Returns a
+ * copy that the caller may modify.
  */
 export function findRecordedExchange<Body = unknown>(note: string, pathEnd = ''): RecordedHttpExchange<Body> {
   for (const line of recordings.filter((each) => each.includes(JSON.stringify(note)))) {

@@ -1,4 +1,4 @@
-// A double of Electron's `app`: the life cycle, paths and the single-instance lock.
+// A test double of Electron's `app`, covering the life cycle, paths and the single-instance lock.
 
 import { EventEmitter } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ export class ElectronAppDouble extends EventEmitter {
   #hasLock = false;
   #windows: () => readonly Closable[] = () => [];
   #closeBrowser: () => Promise<void> = () => Promise.resolve();
-  /** These fields record the app's calls, for specs to inspect. */
+  /** The next three fields store the calls that the app has made, so that tests can inspect them. */
   readonly protocolClients: string[] = [];
   isSandboxEnabled = false;
   userModelId: string | null = null;
@@ -96,8 +96,8 @@ export class ElectronAppDouble extends EventEmitter {
   }
 
   /**
-   * The lock is a file with the holder's pid. A second instance writes its command line to a directory that the first
-   * one watches.
+   * Implements the lock as a file that contains the holder's pid. A second instance writes its command line to a
+   * directory that the first instance watches.
    */
   requestSingleInstanceLock(): boolean {
     const lock = join(this.#userData, 'double.lock');
@@ -106,7 +106,7 @@ export class ElectronAppDouble extends EventEmitter {
     try {
       if (!isProcessRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
     } catch {
-      // There is no lock file.
+      // The lock file does not exist, so there is no stale lock to remove.
     }
     try {
       writeFileSync(lock, String(process.pid), { flag: 'wx' });

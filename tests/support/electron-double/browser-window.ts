@@ -1,4 +1,4 @@
-// Doubles of Electron's `BrowserWindow` and `webContents`. Each window is backed by a Chromium page.
+// Test doubles of Electron's `BrowserWindow` and `webContents`. Each window is backed by a Chromium page.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -133,7 +133,7 @@ class WebContents extends EventEmitter implements WindowPageCallbacks {
     if (preload !== undefined) {
       await page.addInitScript({ content: wrapPreloadScript(readFileSync(preload, 'utf8'), this.#names) });
     }
-    // `framenavigated` also fires for same-document navigations, such as those of the page's router.
+    // Track the URL through `framenavigated`, because that event also covers the router's same-document navigations.
     page.on('framenavigated', (frame) => {
       if (frame === page.mainFrame()) this.#url = chromium.protocol.fromBrowser(frame.url());
     });

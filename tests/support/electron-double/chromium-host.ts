@@ -1,5 +1,5 @@
-// The Chromium instance behind the double. It has one profile and one page per window. Every request is either served
-// by the app's scheme handler or blocked, so none reaches the network.
+// The Chromium instance behind the Electron test double. Each window is a page in one shared profile. Every request is
+// either served by the app's scheme handler or blocked, so none reaches the network.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -49,7 +49,9 @@ export class ChromiumHost {
     this.#userDataDir = join(options.userDataDir, 'chromium');
   }
 
-  /** Launches Chromium and resolves with the debugging port through which the spec connects to the same pages. */
+  /**
+   * Launches Chromium and resolves with its debugging port, which the test process uses to reach the windows' pages.
+   */
   async open(): Promise<number> {
     const executablePath = findChromiumPath();
     const context = await chromium.launchPersistentContext(this.#userDataDir, {
@@ -79,8 +81,8 @@ export class ChromiumHost {
     this.#ownPagesExpected += 1;
     const page = await context.newPage();
     this.#owners.set(page, owner);
-    // Watch for pop-ups through the opening page's DevTools session, which reports every attempt in order. Playwright
-    // can miss a pop-up whose first request is blocked.
+    // Detect pop-ups through the DevTools protocol, which reports every attempt to open one. Playwright's own event can
+    // miss a pop-up whose first request is blocked.
     const devTools = await context.newCDPSession(page);
     devTools.on('Page.windowOpen', ({ url }) => owner.onWindowOpen(this.protocol.fromBrowser(url)));
     await devTools.send('Page.enable');
@@ -92,7 +94,7 @@ export class ChromiumHost {
       this.#ownPagesExpected -= 1;
       return;
     }
-    // This page is a pop-up, which Electron would not have opened. Its requests are blocked.
+    // No window requested this page, so it is a pop-up. Close it, because Electron would not have opened it.
     page.close().catch(() => undefined);
   }
 
@@ -118,7 +120,10 @@ export class ChromiumHost {
   }
 }
 
-/** Returns null for a pop-up's first request, which is made before its page exists. */
+/**
+ * Returns the frame that made the request. Returns null for a pop-up's first request, which is made before the frame
+ * exists.
+ */
 function frameOf(request: PageRequest): Frame | null {
   try {
     return request.frame();

@@ -1,4 +1,4 @@
-// Assembles the double's parts into the module that `require('electron')` returns.
+// Assembles the Electron test double, which is the module that `require('electron')` returns in tests.
 
 import { EventEmitter } from 'node:events';
 import { ElectronAppDouble } from './app.ts';

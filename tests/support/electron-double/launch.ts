@@ -1,5 +1,5 @@
-// Starts the app for a spec, on the double or on real Electron. Both have the same interface, which gives access to the
-// main process and the window's page.
+// Starts the desktop app for a test, either on real Electron or on its test double. In both cases the test gets access
+// to the main process and the window's page.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -44,10 +44,16 @@ export type RunningDesktopApp = {
   dispose(): Promise<void>;
 };
 
-/** Extra arguments that Electron needs on this machine, such as `--disable-gpu` if there is no GPU. */
+/**
+ * Extra arguments for Electron from the environment variable ELECTRON_ARGS, such as `--disable-gpu` on a machine
+ * without a GPU.
+ */
 export const electronArguments = (process.env['ELECTRON_ARGS'] ?? '').split(' ').filter((each) => each !== '');
 
-/** Returns the launcher for a Playwright project. */
+/**
+ * Returns the launcher for a Playwright project: real Electron for the project `electron`, and otherwise the test
+ * double.
+ */
 export function selectLauncherForProject(project: string): (options: LaunchOptions) => Promise<RunningDesktopApp> {
   return project === 'electron' ? launchElectron : launchOnElectronDouble;
 }
@@ -75,9 +81,9 @@ async function launchElectron(options: LaunchOptions): Promise<RunningDesktopApp
 }
 
 /**
- * Runs in Electron's main process. Node's inspector can interrupt the app's code at any point, and a result that is
- * produced during such an interrupt may be lost with "Promise was collected". Deferring the call to the event loop
- * keeps its promise referenced, and means that a spec never observes the app in the middle of a function.
+ * Evaluates a test's function in Electron's main process, but waits for the next event-loop iteration first.
+ * Playwright's inspector connection can interrupt the app in the middle of a function. Running the test's code right
+ * then could show inconsistent state, or fail with "Promise was collected".
  */
 async function evaluateDeferred(electron: unknown, [source, argument]: readonly [string, unknown]): Promise<unknown> {
   await new Promise((resolve) => setImmediate(resolve));
@@ -141,7 +147,8 @@ export async function launchOnElectronDouble(options: LaunchOptions): Promise<Ru
 let host: Promise<string> | null = null;
 
 /**
- * Bundles host.ts into one JavaScript file under node_modules, where it can resolve its packages. Runs once per worker.
+ * Bundles host.ts once per Playwright worker. The bundle is written below node_modules, so that it can resolve its
+ * packages.
  */
 function hostBundle(): Promise<string> {
   return (host ??= bundleHost());

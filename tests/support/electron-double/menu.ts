@@ -1,4 +1,4 @@
-// A double of Electron's `Menu`. It validates roles and accelerators, so that an invalid one fails the specs.
+// A test double of Electron's `Menu`. It throws on an invalid role or accelerator, which fails the test.
 
 type Template = {
   id?: string;

@@ -1,4 +1,5 @@
-// Doubles of Electron's native UI modules. They record their calls, which specs read from `double`.
+// Test doubles of Electron's native UI modules, such as `dialog` and `Tray`. Tests can inspect their calls through
+// `electron.double`.
 
 import { EventEmitter } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -62,7 +63,7 @@ export function createNativeUiDoubles() {
       errorBoxes.push({ title, content });
       console.error(`[error box] ${title}: ${content}`);
     },
-    /** Stays pending until the spec chooses a button. */
+    /** The returned promise stays pending until the test chooses a button. */
     showMessageBox(...given: [Box] | [unknown, Box]): Promise<BoxAnswer> {
       const box = (given[1] ?? given[0]) as Box;
       console.error(`[message box] ${box.message ?? ''}: ${box.detail ?? ''}`);
@@ -86,7 +87,7 @@ export function createNativeUiDoubles() {
     nativeImage: { createFromPath: (path: string): Image => ({ path, isEmpty: () => !existsSync(path) }) },
     screen: { getAllDisplays: () => [{ workArea: screenBounds }] },
     powerMonitor: new EventEmitter(),
-    /** Squirrel.Mac's interface, to which electron-updater subscribes on macOS. */
+    /** A stub of Electron's built-in updater, to which electron-updater subscribes on macOS. */
     autoUpdater: new EventEmitter(),
     /** The recorded calls. This is not part of Electron's API. */
     double: { errorBoxes, opened, trays, notifications, questions },

@@ -1,4 +1,4 @@
-// A double of Electron's `net.request` that uses Node's HTTP client instead of Chromium's.
+// A test double of Electron's `net.request` that uses Node's HTTP client instead of Chromium's.
 
 import { request as httpRequest, type ClientRequest } from 'node:http';
 

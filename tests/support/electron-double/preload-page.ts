@@ -1,8 +1,11 @@
-// Runs a sandboxed preload script in the double. It runs before the page's scripts, can require only `electron`, and
-// passes copies of values to the page. It shares the page's JavaScript world, so the double does not test context
-// isolation.
+// Runs the app's preload script in the Electron test double. As in a sandboxed window, the script runs before the
+// page's scripts, can require only `electron`, and passes copies of values to the page. Context isolation is not
+// simulated: the script shares the page's globals.
 
-/** `send` and `deliver` are the names of the hidden globals that carry messages between the page and the double. */
+/**
+ * Wraps a preload script's source for injection into a page. `names` gives the hidden globals that carry IPC messages
+ * from the page (`send`) and to the page (`deliver`).
+ */
 export function wrapPreloadScript(source: string, names: { send: string; deliver: string }): string {
   return `(${runPreload.toString()})(${JSON.stringify(names)}, function (require, module, exports) {${source}\n});`;
 }

@@ -1,4 +1,4 @@
-// Doubles of Electron's `protocol` and `session`. They store the app's handlers, which the Chromium host consults for
+// Test doubles of Electron's `protocol` and `session`. They store the app's handlers, which ChromiumHost calls for
 // requests and permissions.
 
 type Handler = (request: Request) => Response | Promise<Response>;
@@ -56,7 +56,7 @@ export class ElectronSessionDouble {
   }
 
   setDevicePermissionHandler(): void {
-    // Nothing to store, because headless Chromium has no devices to grant access to.
+    // Ignore the handler, because headless Chromium has no devices to grant access to.
   }
 
   /** As in Electron, a permission is granted unless a handler denies it. */
