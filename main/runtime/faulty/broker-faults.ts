@@ -52,7 +52,9 @@ export type BrokerErrorFault = {
   readonly errorCode: number;
   /** The topic that gets the error, or null if the whole request gets it. */
   readonly topic: string | null;
-  /** The client id to match, or null to match any. */
+  /**
+   * The client id to match, or null for any client. Requests from brokers and from Highwater's own clients never match.
+   */
   readonly clientId: string | null;
   readonly isCarriedOut: boolean;
   /** The number of requests to fail, or null for no limit. */

@@ -35,9 +35,9 @@ export class FaultyConnection implements Connection {
   #endWatch: () => void = () => undefined;
 
   /**
-   * For an outgoing connection, `lines` is the link to the peer. For an accepted connection, the peer is not known yet,
-   * so `lines` is a function that selects the link from the first bytes received. If the function returns null, no
-   * faults apply.
+   * For an outgoing connection, pass the link to the peer. For an accepted connection, the peer is not known yet, so
+   * pass a function that selects the link from the first bytes received. If that function returns null, no faults
+   * apply.
    */
   constructor(clock: Clock, base: Connection, lines: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;

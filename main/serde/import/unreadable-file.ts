@@ -62,8 +62,8 @@ export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
  */
 export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
-  // Accept a file without control characters as text, unless it is a PDF. Its signature is not checked, because
-  // ordinary text can start with one, such as "ORC".
+  // Accept a file without control characters as text, unless it is a PDF. Do not check it against the other signatures,
+  // because ordinary text can start with one, such as "ORC".
   if (controls === 0 && !startsWith(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(
