@@ -43,8 +43,8 @@ export type MessageWriter = {
    */
   messageAt(messageIndexes: readonly number[]): string | null;
   /**
-   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. If it returns null, as
-   * it does for other formats, the caller edits the JSON that the message list shows.
+   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for other
+   * formats, or if it cannot decode the payload. The caller then uses the ordinary decoder.
    */
   toEdit(payload: Uint8Array): string | null;
 };

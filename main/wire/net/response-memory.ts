@@ -13,7 +13,7 @@ const share = 1 / 4;
  */
 const recordBytesMin = 64 * 1024;
 
-/** `lose` closes the connection in order to free the memory of its unread responses. */
+/** A connection that the limiter can close, by calling `lose`, to free the memory of its unread responses. */
 export type ConnectionWithUnreadResponses = { lose(): void };
 
 export class ResponseMemoryLimiter {

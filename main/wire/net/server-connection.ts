@@ -90,8 +90,8 @@ export class ServerConnection implements RequestSource {
   clientId: string | null = null;
   lastActiveMs: number;
   /**
-   * Whether the TLS certificate step is done. On a TLS listener without SASL, it is false until the principal has been
-   * derived from the client's certificate. On other listeners it is always true.
+   * False until the principal has been derived from the client's TLS certificate. It is always true on plaintext and
+   * SASL listeners, which do not use the certificate.
    */
   #isIdentified: boolean;
   readonly #connection: Connection;
@@ -389,8 +389,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * Updates the memory that this connection counts against `queued.max.request.bytes`. As in Kafka, that is its queued
-   * requests, its running Produce requests, and the full size of a partly received request.
+   * Updates the memory that this connection counts against `queued.max.request.bytes`. That is its queued requests, its
+   * running Produce and Fetch requests, and the full size of a partly received request.
    */
   #countHeld(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;

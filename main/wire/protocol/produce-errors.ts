@@ -2,7 +2,7 @@
 
 import { ErrorCode } from './errors.ts';
 
-/** Errors after which the leader may or may not have appended the batch. */
+/** The errors after which Highwater's producers assume that the leader may have appended the batch. */
 export const ambiguousProduceErrors: ReadonlySet<number> = new Set([
   ErrorCode.REQUEST_TIMED_OUT,
   ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
