@@ -2,7 +2,8 @@
 // limit, a client that sends requests and never reads would exhaust the node's memory.
 //
 // As memory fills, each fetch response gets fewer records, and clients fetch the rest later. Other responses cannot be
-// shortened. If they exceed the limit, the connection that has been stalled the longest is closed.
+// shortened, so the limit can still be exceeded. In that case the connection that has been stalled the longest is
+// closed.
 
 const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */

@@ -12,9 +12,9 @@ export type RouteOptions = {
   /** The listeners that serve the API. Defaults to the listeners on which Kafka serves it. */
   readonly listeners?: readonly ListenerKind[];
   /**
-   * If true, several requests of this API can be in progress on one connection at the same time. Use it only for a
-   * handler that takes effect synchronously, such as the log append in Produce, because Kafka guarantees that requests
-   * take effect in order.
+   * If true, a request may start while earlier pipelined requests on its connection are still in progress. Kafka
+   * guarantees that requests take effect in order. So set this only if the handler makes its changes synchronously,
+   * like the log append in Produce.
    *
    * Any other request waits until all earlier requests have completed. Responses are always sent in request order.
    */
