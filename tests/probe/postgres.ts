@@ -34,7 +34,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   if (found === undefined) throw new MissingPrerequisiteError('install PostgreSQL and add its bin directory to PATH');
   const bin = dirname(realpathSync(found));
   const data = mkdtempSync(join(tmpdir(), 'highwater-postgres-'));
-  // PostgreSQL refuses to run as root, so a root user runs it under the uid and gid of the account `nobody`.
+  // If this script runs as root, start PostgreSQL as the account `nobody`, because it refuses to run as root.
   const idOf = async (flag: string): Promise<number> => Number(await runCommand('id', [flag, 'nobody']));
   const user = process.getuid?.() === 0 ? { uid: await idOf('-u'), gid: await idOf('-g') } : null;
   if (user !== null) chownSync(data, user.uid, user.gid);

@@ -69,7 +69,7 @@ async function prepare(service: Service): Promise<void> {
 type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
 
 /**
- * Lists the runs to perform for a service. Once a probe has found the defect of a defective service, the list also
+ * Lists the runs to perform for a service. If a probe has already found the service's known defect, the list also
  * includes runs of the drill that the probe saved.
  */
 function listJobs(own: PreparedService): Job[] {

@@ -26,8 +26,8 @@ export type Service = {
   /** A pattern that the probe's output must contain. */
   readonly prints?: RegExp;
   /**
-   * The minimum number of probes, even if `--runs` is lower (but not 0). It lets a later probe run on the data that an
-   * earlier one left behind.
+   * The minimum number of probes, which overrides a lower nonzero `--runs`. Use it to probe a service with the data
+   * that an earlier probe left behind.
    */
   readonly runsMin?: number;
 };
@@ -57,7 +57,10 @@ const http = [
   'curl -fsS --noproxy "*" -m 10 -X POST http://127.0.0.1:{port}/orders/{id}',
 ];
 
-/** Defines a service. `command` is the program's name followed by its arguments. */
+/**
+ * Returns a function that defines a service with the given known behavior. That function takes the service's name, its
+ * program and arguments, and a description.
+ */
 const define =
   (truth: Service['truth']) =>
   (

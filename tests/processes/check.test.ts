@@ -43,6 +43,6 @@ test.each([
   ['--observe', '1h'],
   ['--ignore', 'single-replica'],
   ['--ignore', 'single-replcia', '--fail-on', 'info'],
-])('%s %s is a usage error', async (...options) => {
+])('check %s %s is a usage error', async (...options) => {
   expect(await check(...options)).toMatchObject({ code: 2, stdout: '' });
 });

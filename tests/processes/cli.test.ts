@@ -34,7 +34,7 @@ function directory(): string {
   return temporary.path;
 }
 
-test('up --json prints one line when ready, shuts down on SIGTERM and resumes the same data', async () => {
+test('up --json prints one line when ready and stops on SIGTERM, and the next start keeps the data', async () => {
   const data = directory();
   const cluster = await up('--data', data);
   expect(cluster.ready).toMatchObject({
@@ -136,7 +136,7 @@ test('an ephemeral cluster deletes its data directory on shutdown', async () => 
   expect(existsSync(cluster.ready.dataDir)).toBe(false);
 });
 
-test('up fails on a port in use and names the port and the option', async () => {
+test('up fails if its port is in use, and suggests a free --port', async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   cleanUps.push(() => server.close());
@@ -225,7 +225,7 @@ test('a path that is not a directory is refused', async () => {
   const result = await runHighwaterCli('up', '--json', '--data', join(data, 'file'));
   expect(result.code).toBe(1);
   expect(result.stderr).toContain("can't be written");
-  // The error is one line, without a stack trace.
+  // The certs command must also refuse the path, with a one-line error and no stack trace.
   const certificates = await runHighwaterCli('certs', '--out', join(data, 'file'));
   expect(certificates).toMatchObject({
     code: 1,
@@ -293,10 +293,13 @@ test.each([
   ['help staus', 'there is no command "staus"; did you mean "status"?', '"highwater help" for the commands'],
   ['status --jsn', 'there is no option --jsn; did you mean --json?', '"highwater help status" for its usage'],
   ['broker kil 1', 'broker has no "kil"; did you mean "kill"?', '"highwater help broker" for its usage'],
-])('the usage error of "%s" is two lines', async (args, problem, help) => {
-  const stderr = `highwater: ${problem}\n  Run ${help}.\n`;
-  expect(await runHighwaterCli(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
-});
+])(
+  'the usage error for "%s" has one line for the problem and one that points to the help',
+  async (args, problem, help) => {
+    const stderr = `highwater: ${problem}\n  Run ${help}.\n`;
+    expect(await runHighwaterCli(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
+  },
+);
 
 test('a client can send requests and subscribe through the control port, and does not keep the cluster from shutting down', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');

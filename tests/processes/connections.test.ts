@@ -143,7 +143,7 @@ test('detects a broker failure, the resulting elections and ISR changes, and the
   expect(await kinds()).toContain('broker.unfenced');
 });
 
-test('refuses to kill a broker with NEEDS_LOCAL_CLUSTER', async () => {
+test('killing a broker of an external cluster fails with NEEDS_LOCAL_CLUSTER', async () => {
   const { handlers } = connected.api();
   const kill = async (): Promise<unknown> => handlers['broker.kill']({ brokerId: 1 });
   await expect(kill()).rejects.toMatchObject({ code: 'NEEDS_LOCAL_CLUSTER' });

@@ -83,8 +83,8 @@ test('a forwarded admin request is not retried: the client gets its true outcome
   const counts = { late: 0, lost: 0 };
   const trouble = holdAnswers(ready.dataDir, controller, counts, () => isDone);
   const admins: TopicAdminWorkload[] = [];
-  // Run extra rounds of requests until more than five responses have been delayed. A fast machine finishes the first
-  // round sooner than that.
+  // Keep sending rounds of requests until more than five responses have been delayed. On a fast machine, one round is
+  // not enough.
   for (let topics = topicsEach; admins.length === 0 || counts.late <= 5; topics = 5) {
     const round = senders.map((send, index) => new TopicAdminWorkload(send, `admin-${admins.length + index}`));
     admins.push(...round);

@@ -118,7 +118,7 @@ test('copies the newest committed records unchanged, translates group offsets, a
   expect(Object.fromEntries(own.map(({ name, value }) => [name, value]))).toEqual({ ...configs, 'retention.ms': '-1' });
 });
 
-test('combines a time limit with a filter, masks the copied records, and counts the skipped ones', async () => {
+test('copies only the records that match a start time and a filter, masks them, and counts those it cannot mask', async () => {
   await seed('filtered', [...orders(10), '{"id":10,"email":"broken@example.com']);
   const slice = { count: null, sinceMs: startMs + 4, expression: 'key != "k5" && key != "broken@example.com"' };
   const options = optionsFor('filtered', { slice, masking });

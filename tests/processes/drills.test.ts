@@ -50,8 +50,7 @@ test('acks=1 loses records and acks=all does not, as an independent count confir
   }
   expect(run.verdict?.measures['lost.quick']).toBeGreaterThan(0);
   expect(run.verdict?.measures['lost.safe']).toBe(0);
-  // The run's record must include the cluster view updates and the leader election, because the replay screen shows
-  // them.
+  // The saved run must include the cluster view updates and the leader election, because the replay screen shows them.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
   // Running a second drill deletes the topics of the first.
@@ -200,7 +199,7 @@ test('drill run writes a journal and reports, and drill replay replays the journ
   expect(replay.stdout).toContain('PASSED');
 });
 
-test('a failed expectation exits with code 1, and an invalid drill file is reported with its line', async () => {
+test('drill run exits with code 1 if an expectation fails, and names the line of an error in the drill file', async () => {
   const out = directory();
   const mine = join(out, 'mine.yaml');
   const drill = (extra: string) => `name: mine
@@ -307,7 +306,7 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
   expect(refused.verdict?.failure).toContain('drill-payments holds records that are not a drill’s');
   const kept = await readAllRecords(createKafkaJsClient(engine.view().bootstrap), 'drill-payments');
   expect(kept.map(({ value }) => value)).toEqual(['a payment of ours']);
-  // Topics left by an earlier drill run are replaced.
+  // The second run must replace the topic that the first run left behind.
   writeFileSync(path, JSON.stringify({ ...file, topics: { orders: { replicationFactor: 1 } } }));
   expect((await engine.runDrill(path, 1)).state).toBe('passed');
   expect((await engine.runDrill(path, 1)).state).toBe('passed');

@@ -132,8 +132,8 @@ test('delay and clock faults survive a broker restart, and the delay ends when c
   expect(await timed()).toBeGreaterThan(300);
   expect(await fault(cluster, 'list')).toMatch(/fault-1 .*delayed by 150 ms[^]*fault-2 .*3600 s ahead/);
   await fault(cluster, 'clear', 'fault-1');
-  // While the delay applies, no request finishes within 300 ms. Retry until one does, because a busy machine may slow
-  // any single request.
+  // With the delay, every request takes over 300 ms, so one faster request proves that it is gone. Retry, because a
+  // busy machine may slow down any single request.
   await eventually('a request is not delayed', async () => (await timed()) < 300);
 });
 

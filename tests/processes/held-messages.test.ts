@@ -52,7 +52,8 @@ test('a follower whose Fetch is held leaves the ISR and rejoins once it is relea
   const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
   await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');
   await cluster.until('its Fetch is held', isHeld);
-  // As in Kafka, a follower stays in the ISR while it is caught up, so write a record that it cannot fetch.
+  // Write a record that the follower cannot fetch. As in Kafka, a follower stays in the ISR for as long as it is caught
+  // up.
   const client = await RawClient.connect(cluster.brokerAddresses[leader - 1] ?? '');
   await ask(client, 'news', 1);
   client.close();

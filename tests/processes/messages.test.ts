@@ -110,7 +110,7 @@ test('random records are unchanged after an export and import, and after the act
   expect((await read(target)).map(plainly)).toEqual(same);
 });
 
-test('accepts records up to the topic’s size limit, and rejects larger ones individually with advice', async () => {
+test('writes records up to the topic’s size limit, and rejects a larger record without failing the others', async () => {
   const large = await topicOf('large', 1, { 'max.message.bytes': '16000000' });
   const random = seededRandom(16, 'sizes');
   const record: Omit<InputOf<'messages.produce'>, 'value'> = {

@@ -18,8 +18,8 @@ import { RawClient } from '../support/raw-client.ts';
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const recordCount = 40;
 /**
- * The number of batches per topic. A broker tries to load the native checksum library only after it has checksummed
- * enough data, and this count exceeds that threshold.
+ * The number of batches per topic. A broker loads the native checksum library only after 512 KB of data, so the test
+ * must write more than that in total.
  */
 const batchCount = 8;
 

@@ -1,4 +1,5 @@
-// Tests data directories that the user chooses. However a cluster ends, only files that Highwater created are removed.
+// Tests clusters in a data directory that also holds the user's own files. No matter how a cluster ends, Highwater must
+// remove only the files that it created.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

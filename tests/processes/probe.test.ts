@@ -48,7 +48,7 @@ test('finds that committing before writing loses a record in a crash, and saves 
   rmSync(directory, { recursive: true });
 });
 
-test('the probe finds that a program that writes before committing is at-least-once but not exactly-once @extended', async () => {
+test('a program that writes before committing passes the at-least-once probe and fails the exactly-once probe @extended', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
   expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
   const repeating = await probe('writes-first', 'exactly-once', 'killed before it commits');

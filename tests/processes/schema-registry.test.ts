@@ -1,5 +1,5 @@
-// Tests the schema registry of a real cluster. Acknowledged schemas must survive the killing of a broker and of the
-// registry itself.
+// Tests the schema registry of a real cluster. Acknowledged schemas must survive when a broker or the registry itself
+// is killed.
 
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';

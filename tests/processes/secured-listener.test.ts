@@ -79,7 +79,7 @@ describe('a wrong password', () => {
 
 test('a client that does not log in is not served', async () => {
   const admin = securedKafka(undefined, 0).admin();
-  // As in Kafka, ApiVersions is the only non-SASL request served before authentication.
+  // Connecting succeeds, because it sends only ApiVersions. As in Kafka, that request needs no authentication.
   await admin.connect();
   await expect(admin.listTopics()).rejects.toThrow();
 });

@@ -273,7 +273,7 @@ test('topic alter changes only the given configs, and destructive changes requir
   expect(await output('topic list')).not.toContain('settings');
 });
 
-test('the group command lists, resets and deletes groups, and earlier consume commands have created none', async () => {
+test('consume creates no group, and the group command lists, resets and deletes groups', async () => {
   expect(await json('group list')).toEqual([]);
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.setOffsets({ groupId: 'billing', topic: 'ranges', partitions: [{ partition: 0, offset: '2' }] });

@@ -1,5 +1,5 @@
-// Tests what test suites in other languages need from `highwater up --json`: it exits with its parent, cleans up,
-// creates the requested topics, and reports a failed start as JSON.
+// Tests the features of `highwater up --json` that users' test suites rely on. It must exit with its parent process,
+// clean up, create the requested topics, and report a failed start as JSON.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Tests kafkajs transactions on real processes. It counts lost and duplicated records for the three delivery semantics
-// when the program is killed mid-batch, and checks exactly-once copying while brokers are killed.
+// Tests delivery semantics with a kafkajs program that copies one topic to another. It counts lost and duplicated
+// records after the program is killed mid-batch, and checks exactly-once copying while brokers are killed.
 
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -82,7 +82,7 @@ test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-
   expect(exactly).toEqual({ lost: 0, repeated: 0 });
 });
 
-test('exactly-once copying stays exact while the brokers are killed one after another', async () => {
+test('exactly-once copying loses and duplicates nothing while the brokers are killed one after another', async () => {
   await createTopic(kafka, 'under-fire', 1);
   let isDone = false;
   const copying = copyWhateverHappens('under-fire', -1, 'exactly-once').finally(() => (isDone = true));

@@ -1,5 +1,4 @@
-// Tests filters and field columns on values whose schema gives them a type, end to end from the stored bytes to each
-// client.
+// Tests search filters and the message table's field columns on schema-typed values, such as dates and durations.
 
 import { beforeAll, expect, test } from 'vitest';
 import { fieldValue } from '../../renderer/features/messages/browsing/field-columns.ts';
@@ -36,7 +35,7 @@ beforeAll(async () => {
   );
 });
 
-test('every client reports why the filter could not be evaluated', async () => {
+test('the UI, the export and MCP all report why a filter could not be evaluated', async () => {
   const { feed, exported, mcp } = await readers.search('pay', 'value.day > "2024-1-5"');
   const reason = '"2024-1-5" is not a date; write "2026-01-31" or "2026-01-31 18:30"';
   expect([feed.failed, feed.failedReason]).toEqual([2, reason]);
@@ -44,13 +43,13 @@ test('every client reports why the filter could not be evaluated', async () => {
   expect(mcp).toMatchObject({ matched: 0, failed: { count: 2, reason } });
 });
 
-test('Protobuf durations are compared by length', async () => {
+test('a filter compares Protobuf durations numerically, not as text', async () => {
   const found = await readers.search('calls', 'value.d > "10s"');
   expect(listOffsetsFoundPerClient(found)).toEqual(buildExpectedOffsetsPerClient(['0-1']));
   expect(found.mcp.records[0]?.value).toBe('{"d":"100s","vip":true,"legs":[{"hops":2}]}');
 });
 
-test('field columns show the same proto3 default values that filters match', async () => {
+test('a field column shows the proto3 default value for a field that is not on the wire', async () => {
   const { feed } = await readers.page('calls', '');
   const column = (...steps: string[]): string[] =>
     feed.messages

@@ -96,7 +96,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       });
     });
 
-    test('never shows traffic on a cut link or to a stopped broker, or an in-sync follower ahead of its leader', () => {
+    test('shows no traffic on a cut link or to a stopped broker, and no in-sync follower ahead of its leader', () => {
       for (let atMs = 0; atMs <= run.elapsedMs; atMs += 50) {
         const { links, brokers, partitions } = replay.at(atMs, topic);
         const silent = brokers.filter(({ process }) => process !== 'running').map(({ id }): number | string => id);
@@ -171,7 +171,7 @@ test('the diagram shows a controller election’s votes, and starts the dead bro
   ]);
 });
 
-test('the report’s content security policy allows only the player script, and HTML in the run data is escaped', () => {
+test('the HTML report allows only its own script to run, and escapes HTML in the run data', () => {
   const run = load('leader-crash');
   const marks = run.marks.map((mark) => ({ ...mark, client: '</script><img src=x>' }));
   const report = renderHtmlReport({ ...run, marks }, { script: 'play()', sha256: 'hash' });
@@ -194,7 +194,7 @@ test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
   },
 );
 
-test('no replication traffic is shown before a new leader’s first write, or after the run has ended', () => {
+test('the diagram shows no replication traffic before a new leader’s first write or after the run ends', () => {
   const run = load('minority-partition');
   const replay = new StageReplay(run);
   const takeover = replay.stops(topic).find((atMs) => replay.at(atMs, topic).caption.text.includes('took over'));

@@ -210,7 +210,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('button', { name: 'Apply' }).click();
       await page.getByRole('status').filter({ hasText: 'drained in' }).waitFor({ timeout: 90_000 });
     },
-    // Wait for the run to end on its own.
+    // Wait for the lab run to finish.
     after: (page) => page.getByRole('button', { name: 'Run it again' }).waitFor({ timeout: 60_000 }),
   },
   {

@@ -360,8 +360,8 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses (true) or resumes (false) the moves between log directories, so that the cluster can recover. Resuming also
-   * restarts voter changes if they were paused.
+   * Pauses (true) or resumes (false) the client that moves replicas between log directories. Pausing lets the cluster
+   * recover. Resuming also restarts voter changes if they were paused.
    */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;

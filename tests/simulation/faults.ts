@@ -82,8 +82,8 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // Unlike other faults, a power loss never moves to another broker, because only the planned broker may lose
-      // unsynced data. Keep waiting for an event on that broker.
+      // A triggered fault normally hits the broker where the event occurred. A power loss waits for an event on its
+      // planned broker instead, because only that broker may lose unsynced data.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;

@@ -146,7 +146,7 @@ export class HistoryRecorder {
     this.#note('trimmer', `${answer.topic}-${answer.partition} begins at ${answer.lowWatermark} now`);
   }
 
-  /** Adds the producer id and epoch that the transaction coordinator has assigned to the history. */
+  /** Adds a history event for a new producer epoch from the transaction coordinator. */
   epochGiven(answer: EpochAnswer): void {
     this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...answer });
     const { producer, producerId, producerEpoch } = answer;

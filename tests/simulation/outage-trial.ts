@@ -28,7 +28,7 @@ const timeoutMs = 300;
  */
 const responseTimeoutMs = 8000;
 const firstControllerPort = 19192;
-/** Each of these transactional ids hashes to a different one of the three partitions of `__transaction_state`. */
+/** One transactional id for each of the three partitions of `__transaction_state`. */
 const transactionalIds = ['a', 'b', 'c'];
 
 export class OutageTrial {
@@ -122,8 +122,8 @@ export class OutageTrial {
   }
 
   /**
-   * Writes to every partition, commits an offset for every group, initializes every transactional producer, and checks
-   * whether the metadata quorum responds.
+   * Reports which operations fail. It tries to write to every user partition, commit an offset for every group,
+   * initialize every transactional producer, and describe the metadata quorum.
    */
   async observe() {
     const partitions = (await this.describe()).topics.flatMap(({ name, partitions: list }) =>

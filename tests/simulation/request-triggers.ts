@@ -1,4 +1,4 @@
-// Detects inter-broker requests in network writes, for the faults that are triggered by them.
+// Recognizes the inter-broker requests that can trigger a fault, from the bytes written to the simulated network.
 
 import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';

@@ -212,7 +212,8 @@ class SeedRun {
 
   async run(): Promise<SeedOutcome> {
     const world = this.#world;
-    // Node before 22.15 loads zstd asynchronously, which the virtual clock would not wait for.
+    // Load the compression codecs before the run. Node before 22.15 loads zstd asynchronously, and the virtual clock
+    // would not wait for it.
     await prepareCompression();
     try {
       for (const id of this.#brokers.ids) this.#brokers.ensureStarted(id);
@@ -305,8 +306,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // The brokers whose metadata has shown the failover. Other brokers may still show the old leader and ISR, but these
-    // must never show them again.
+    // The brokers whose metadata has shown the failover. They must never report the old leader or ISR again, although
+    // other brokers may still lag behind.
     const knowing = new Set<number>();
     for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
       if (dependent === null) knowing.add(by);

@@ -48,8 +48,8 @@ export class ClusterInvariantChecks {
    */
   readonly #registered = new Set<number>();
   /**
-   * The ISR expansions that added a replica while it was down, unregistered or offline. This may happen only once per
-   * replica, broker start and leader epoch.
+   * The cases in which a replica was added to an ISR while it was down, unregistered or offline. A second such case for
+   * the same replica, broker start and leader epoch is a violation.
    */
   readonly #joinedAway = new Set<string>();
 
@@ -86,8 +86,8 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Returns when the broker last started or truncated this partition, whichever is later. Its duplicate detection is
-   * reliable only for batches sent after that time.
+   * Returns the time of the broker's last start or of its last truncation of this partition, whichever is later. The
+   * broker is expected to detect duplicates only of batches sent after that time.
    */
   remembersSinceMs(broker: number, partition: string): number {
     return Math.max(this.#lives.get(broker) ?? 0, this.#memories.get(`${partition} on broker ${broker}`) ?? 0);

@@ -90,8 +90,8 @@ function writeStub(directory: string): string {
   mkdirSync(join(directory, 'resources'));
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
-  // The stub's fuses start at the opposite of their desired values, so that the test fails if packaging leaves one
-  // unchanged.
+  // The stub's fuses start at the opposite of their desired values, so that the test notices if packaging leaves them
+  // unchanged. The exception is enableCookieEncryption, which starts enabled.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseMark}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);

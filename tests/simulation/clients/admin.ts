@@ -13,7 +13,10 @@ import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** The expected state of a topic. A null field is unknown, because its last change was not confirmed. */
+/**
+ * The expected state of a topic. A field is null if it is unknown, for example because its last change was not
+ * confirmed.
+ */
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
 export type TopicAdminOptions = {

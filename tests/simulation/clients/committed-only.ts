@@ -1,5 +1,5 @@
-// Filters a fetch response as a read_committed consumer does. It drops the batches of each aborted transaction that the
-// broker lists, from its first offset to its abort marker.
+// Filters a fetch response as a read_committed consumer does. For each aborted transaction in the response, it drops
+// the producer's batches from the transaction's first offset up to the abort marker.
 
 import { readEndTransactionMarker } from '../../../main/wire/records/control-records.ts';
 import type { RecordBatch } from '../../../main/wire/records/record-batch.ts';

@@ -21,7 +21,10 @@ type Assigned = readonly number[];
 
 const rebalanceTimeoutMs = 3000;
 const retryMs = 60;
-/** The request versions to use. Both identify topics by name, and OffsetFetch 9 carries the member epoch. */
+/**
+ * The OffsetCommit and OffsetFetch versions to use. Both identify topics by name, and OffsetFetch 9 carries the member
+ * epoch.
+ */
 const commitVersion = 9;
 const offsetFetchVersion = 9;
 const leaveEpoch = -1;

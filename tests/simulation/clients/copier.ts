@@ -169,7 +169,6 @@ export class TransactionalCopier {
     this.#history.epochGiven({ producer: this.#client.name, startMs, ...this.#producer.identity, isInitial });
   }
 
-  /** Rewinds to the committed offsets. */
   #rewind(): void {
     this.#queue = [];
     for (const [partition, offset] of this.#committed) this.#fetcher.positions.set(partition, offset);

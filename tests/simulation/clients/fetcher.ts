@@ -47,7 +47,10 @@ export class TopicFetcher {
     this.#history = history;
   }
 
-  /** Fetches once from all partitions. A response is discarded if `isStillWanted` returns false when it arrives. */
+  /**
+   * Fetches once from each partition whose leader is known. A response is discarded if `isStillWanted` returns false
+   * when it arrives.
+   */
   async poll(isStillWanted: () => boolean = () => true): Promise<void> {
     const { topic } = this.#options;
     const byLeader = new Map<number, number[]>();

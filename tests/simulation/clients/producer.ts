@@ -25,7 +25,8 @@ export type SimulatedProducerOptions = {
   /** The producer creates no more batches once it has reached this many records, which keeps long runs small. */
   readonly recordCountMax: number;
   /**
-   * For compacted topics: cycles through this many keys, with an occasional unique key. If absent, records have no key.
+   * The number of keys that the records cycle through, for compacted topics. Some records get a unique key instead. If
+   * absent, records have no key.
    */
   readonly keyCount?: number;
   /** Defaults to no compression. */
@@ -107,7 +108,7 @@ export class SimulatedProducer {
     return this.#isDone;
   }
 
-  /** Produces records until the client is stopped, and then waits for the outcome of each. */
+  /** Produces records until the client is stopped or `recordCountMax` is reached, and then waits for all outcomes. */
   async run(): Promise<void> {
     const { topic, isIdempotent, pauseMs, recordCountMax } = this.#options;
     while (this.#client.partitionsOf(topic).length === 0 && !this.#client.isStopped) {
@@ -284,7 +285,7 @@ export class SimulatedProducer {
   #keyOf(number: number): string | undefined {
     const { keyCount } = this.#options;
     if (keyCount === undefined) return undefined;
-    // Some keys are written only once, so their single record must survive every compaction.
+    // Give some records a unique key. Compaction must never remove such a record.
     return number % ownKeyOneIn === 0 ? `own-${number}` : `key-${number % keyCount}`;
   }
 

@@ -100,8 +100,7 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // Broker configs are set as the cluster-wide default, which has an empty resource name, so there is only one such
-  // setting.
+  // A broker config is set for all brokers at once, under an empty resource name, so it has only one setting.
   const isSingle = resourceType === brokerResource;
   return {
     name,

@@ -154,7 +154,10 @@ export class ShareMember {
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.errorCode);
   }
 
-  /** Advances the session epoch and returns true if the request succeeded. Otherwise resets the session. */
+  /**
+   * If the request succeeded, advances the share session's epoch and returns true. Otherwise resets the session and
+   * returns false.
+   */
   #advanceSession(session: Session, held: readonly Held[], response: { readonly errorCode: number } | null): boolean {
     if (response === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
     if (response?.errorCode === ErrorCode.NONE) {

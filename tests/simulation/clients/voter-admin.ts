@@ -34,7 +34,7 @@ const retryMs = 50;
  */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** A voter removal that takes longer than this counts as slow. It never takes this long in a healthy cluster. */
+/** A voter removal that takes longer than this counts as slow. Removals in a healthy cluster are faster. */
 const longMs = 300;
 
 export type VoterAdminOptions = {
@@ -111,7 +111,7 @@ export class VoterAdmin {
     const added = observers[random.below(observers.length)];
     if (added !== undefined && (voters.length < 2 || random.below(3) > 0)) return this.#add(broker, added);
     const one = voters[random.below(voters.length)];
-    // Sometimes remove all other voters at once. The leader must accept only one of those changes at a time.
+    // Sometimes request the removal of all voters except the leader at once. The leader must accept only one at a time.
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
