@@ -48,7 +48,7 @@
   import { setLateRefusalHandler } from './ui/late-refusal.ts';
   import { setExtraRowHeight } from './ui/extra-row-height.ts';
   import TooltipLayer from './ui/TooltipLayer.svelte';
-  import { openMenuAt } from './ui/context-menu.ts';
+  import { openNearestMenu } from './ui/context-menu.ts';
   import { screens } from './features/shell/screens.ts';
   import WaitingScreen from './views/WaitingScreen.svelte';
 
@@ -97,7 +97,7 @@
   onMount(() => () => notices.leave());
   const own = $derived(workspaces.find(workspace));
   /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */
-  const ofAll = $derived(router.route.screen === 'workspaces');
+  const showsClusterList = $derived(router.route.screen === 'workspaces');
   const showsDrills = $derived(router.route.screen === 'drills' && cluster.model?.facts.external === null);
   $effect(() => {
     if (!showsDrills || !page.appPreferences.isLoaded) return;
@@ -129,9 +129,9 @@
       document.querySelector('[role="dialog"], [role="menu"]')
     )
       return;
-    const place = performance.now() - goPressedAtMs < goWithinMs ? event.key.toLowerCase() : null;
+    const goToKey = performance.now() - goPressedAtMs < goWithinMs ? event.key.toLowerCase() : null;
     goPressedAtMs = event.key === 'g' ? performance.now() : -Infinity;
-    const target = place === null ? undefined : screens.find((entry) => entry.key === place);
+    const target = goToKey === null ? undefined : screens.find((entry) => entry.key === goToKey);
     if (target) {
       goPressedAtMs = -Infinity;
       event.preventDefault();
@@ -166,7 +166,7 @@
     '/': () => document.querySelector<HTMLInputElement>('[data-search]')?.focus(),
     // `c` opens the Create topic dialog. It does nothing on the list of all clusters, where the target cluster would be
     // ambiguous.
-    c: () => (screen.createTopicOpen = cluster.model !== null && !ofAll),
+    c: () => (screen.createTopicOpen = cluster.model !== null && !showsClusterList),
     i: () => (preferences.showInternal = !preferences.showInternal),
     t: () => preferences.nextTheme(),
     escape: () => [...document.querySelectorAll<HTMLElement>('[data-closes]')].at(-1)?.click(),
@@ -178,15 +178,15 @@
 <svelte:window
   {onkeydown}
   onpagehide={() => void page.clusterPreferences.flush()}
-  oncontextmenu={(event) => openMenuAt(event.target) && event.preventDefault()}
+  oncontextmenu={(event) => openNearestMenu(event.target) && event.preventDefault()}
 />
 
 <div class="app">
   <Rail />
   <div class="page">
     <ConnectionBar />
-    {#if ofAll || (cluster.model && !isStopped)}
-      {#if !ofAll}
+    {#if showsClusterList || (cluster.model && !isStopped)}
+      {#if !showsClusterList}
         <ClusterHeader />
         <CourseBar />
         <OnCallBar />
@@ -197,7 +197,7 @@
         loaded screens when the user switches between them.
       -->
       <ScreenFrame />
-      {#if !ofAll}<StatusBar />{/if}
+      {#if !showsClusterList}<StatusBar />{/if}
     {:else if isStopped && own}
       <StoppedScreen workspace={own} />
     {:else}

@@ -25,7 +25,7 @@ function contentSecurityPolicy(): Plugin {
  * A plugin that compiles Lucide icons to static SVG markup. Lucide otherwise builds each icon element by element at run
  * time, which took a tenth of the time to open a screen.
  */
-function drawnIcons(): Plugin {
+function staticLucideIcons(): Plugin {
   const attributes = (of: Readonly<Record<string, string>>): string =>
     Object.entries(of)
       .map(([name, value]) => ` ${name}="${value}"`)
@@ -51,7 +51,7 @@ export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
   // Use relative URLs, because Electron serves the files under app:// and the browser host under its own path.
   base: './',
-  plugins: [drawnIcons(), svelte({ configFile: false }), contentSecurityPolicy()],
+  plugins: [staticLucideIcons(), svelte({ configFile: false }), contentSecurityPolicy()],
   build: {
     outDir: fileURLToPath(new URL('../dist/renderer', import.meta.url)),
     emptyOutDir: true,

@@ -11,7 +11,7 @@ import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
-import { lastRouteEntry, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
+import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, formatClusterStatus } from './cluster-watch.ts';
@@ -53,7 +53,7 @@ export class DesktopShell {
       lastRoute: () => {
         const stored = v.safeParse(
           v.pipe(v.string(), v.parseJson(), lastRouteSchema),
-          workspaces.appPreference(lastRouteEntry),
+          workspaces.appPreference(lastRoutePreferenceName),
         );
         return routeToReopen(stored.success ? stored.output : null, workspaces.list().workspaces);
       },

@@ -10,7 +10,7 @@ import {
   type RegistryEndpoint,
   type HttpServiceName,
 } from '../registry/client/registry-endpoint.ts';
-import type { HttpRequest, HttpResponse, HttpTls } from '../runtime/node/node-http.ts';
+import type { HttpRequest, HttpResponse, HttpTlsCertificates } from '../runtime/node/node-http.ts';
 import { PacedHttpClient } from '../runtime/node/paced-http-client.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
@@ -27,7 +27,7 @@ export const connectServiceName: HttpServiceName = { noun: 'Connect worker', cod
 
 export type ConnectOptions = ConnectAccess & {
   /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */
-  readonly clusterTls: HttpTls | null;
+  readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
 };
 

@@ -8,7 +8,7 @@ import { connectAccessSchema } from '../contract/endpoints/workspaces.ts';
 import { canReuseRegistrySecrets } from '../contract/registry-settings.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../cluster/external/connection-settings.ts';
-import type { HttpTls } from '../runtime/node/node-http.ts';
+import type { HttpTlsCertificates } from '../runtime/node/node-http.ts';
 import type { Disk } from '../runtime/runtime.ts';
 
 const connectFilePath = (directory: string): string => `${directory}/highwater/connect.json`;
@@ -43,7 +43,10 @@ export function writeConnectAccess(disk: Disk, directory: string, access: Connec
  * Returns the TLS certificates and key of a Kafka connection. The Connect client uses them if the Connect settings
  * contain no certificates.
  */
-export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: ConnectionSecrets): HttpTls | null {
+export function toHttpTlsSettings(
+  settings: ExternalSettings,
+  { privateKey }: ConnectionSecrets,
+): HttpTlsCertificates | null {
   const { protocol, authority, certificate } = settings;
   return usesTls(protocol) ? normalizeClientTls({ authority, certificate, privateKey }) : null;
 }

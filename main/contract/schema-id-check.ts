@@ -4,7 +4,7 @@
 // A schema id is valid only in its own registry. In another registry, the same id can refer to a schema that silently
 // decodes the bytes as different data.
 
-import { decodeSchemaFramed } from '../serde/decoders/registry-decoder.ts';
+import { decodeWithSchemaLookup } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   schemaReferenceOf,
@@ -58,7 +58,7 @@ export class SchemaIdCheck {
       return hasSubject ? `its ${part} was encoded with schema ${reference}, which this registry does not have` : null;
     }
     if (decoded === null) return null;
-    const { text, problem } = decodeSchemaFramed(
+    const { text, problem } = decodeWithSchemaLookup(
       { topic: this.#topic, part, bytes, header },
       { status: 'found', schema },
     );

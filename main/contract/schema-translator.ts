@@ -10,9 +10,9 @@ import { confluentFramingBytes } from '../serde/decoders/decoders.ts';
 import { isInt64Key } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
-  schemaHeaders,
+  schemaHeaderNames,
   schemaReferenceOf,
-  withHeaderFraming,
+  addFramingFromSchemaHeader,
   type RecordPart,
   type SchemaReference,
 } from '../serde/decoders/schema-reference.ts';
@@ -194,11 +194,11 @@ async function getOrLoad<Value>(known: Map<string, Value>, key: string, load: ()
 function withSchemaId(record: PackedRecord, part: RecordPart, id: number): PackedRecord {
   const reframe = (framed: Uint8Array): Uint8Array =>
     addConfluentFraming(id, null, framed.subarray(confluentFramingBytes));
-  const fromHeader = withHeaderFraming(new Uint8Array(), findSchemaHeader(part, record.headers));
+  const fromHeader = addFramingFromSchemaHeader(new Uint8Array(), findSchemaHeader(part, record.headers));
   if (fromHeader.length === 0) return { ...record, [part]: reframe(record[part] ?? new Uint8Array()) };
   const value = reframe(fromHeader);
   return {
     ...record,
-    headers: record.headers.map((one) => (one.key === schemaHeaders[part] ? { ...one, value } : one)),
+    headers: record.headers.map((one) => (one.key === schemaHeaderNames[part] ? { ...one, value } : one)),
   };
 }

@@ -4,7 +4,7 @@
 // Disk reads and writes are synchronous. A write to the page cache takes only 16 µs, whereas asynchronous writes cost
 // twice the CPU and can be reordered.
 
-import type { ClientTls, ClientTlsContext, ServerTls, TlsContext, TlsPeer } from './tls.ts';
+import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext, TlsPeer } from './tls.ts';
 
 export type Timer = { cancel(): void };
 
@@ -226,9 +226,9 @@ export type Network = {
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
   connect(options: ConnectOptions): Promise<Connection>;
   /** Validates the key, certificates and ciphers, and builds a context for `listen`. Throws TlsError. */
-  tlsContext(tls: ServerTls): TlsContext;
+  tlsContext(tls: ServerTlsSettings): TlsContext;
   /** Like `tlsContext`, but for outgoing connections. */
-  clientTlsContext(tls: ClientTls): ClientTlsContext;
+  clientTlsContext(tls: ClientTlsSettings): ClientTlsContext;
 };
 
 export type Runtime = {

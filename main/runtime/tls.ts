@@ -22,13 +22,13 @@ export type TlsSettings = {
   readonly ciphers: readonly string[] | null;
 };
 
-export type ServerTls = TlsSettings & {
+export type ServerTlsSettings = TlsSettings & {
   readonly identity: TlsIdentity;
   /** Whether clients present a certificate: never (`none`), optionally (`requested`) or always (`required`). */
   readonly clientAuth: 'none' | 'requested' | 'required';
 };
 
-export type ClientTls = TlsSettings & {
+export type ClientTlsSettings = TlsSettings & {
   /** The client certificate to present if the server requests one, or null for none. */
   readonly identity: TlsIdentity | null;
   /** Whether the server's certificate must match the host name. */
@@ -37,7 +37,7 @@ export type ClientTls = TlsSettings & {
 
 /** Validated server settings, for `listen`. */
 export type TlsContext = {
-  readonly clientAuth: ServerTls['clientAuth'];
+  readonly clientAuth: ServerTlsSettings['clientAuth'];
   /** The listener's own certificate, in DER format. */
   readonly certificate: Uint8Array;
   /** The certificate's subject alternative names with their types, such as `DNS:localhost`. */

@@ -129,7 +129,7 @@ export class FixtureCluster {
       { kind: 'process.exited', brokerId: id, pid, signal: 'SIGKILL', code: null, wanted: true },
       cause,
     );
-    this.#gone(id, cause);
+    this.#handleBrokerLoss(id, cause);
     return null;
   }
 
@@ -137,7 +137,7 @@ export class FixtureCluster {
     const broker = this.#world.broker(id);
     broker.process = 'paused';
     broker.cpu = 0;
-    this.#gone(
+    this.#handleBrokerLoss(
       id,
       this.#world.record(
         'supervisor',
@@ -148,7 +148,7 @@ export class FixtureCluster {
     return null;
   }
 
-  #gone(id: number, cause: string): void {
+  #handleBrokerLoss(id: number, cause: string): void {
     this.#world.touchAll(id);
     if (this.#world.quorumLeader === id) this.#elect(id, cause, 0);
     else this.#world.after(sessionTimeoutMs, () => this.#fence(id, cause));
@@ -158,8 +158,8 @@ export class FixtureCluster {
     for (const node of this.#world.nodes)
       if (node.id !== lost && this.#world.alive(node.id))
         node.deadlineAtMs = this.#world.nowMs + electionTimeoutMs + node.id * 40;
-    const standing = this.#world.nodes.filter((node) => node.id !== lost && this.#world.alive(node.id));
-    const candidate = standing[0];
+    const liveVoters = this.#world.nodes.filter((node) => node.id !== lost && this.#world.alive(node.id));
+    const candidate = liveVoters[0];
     if (!candidate) return;
     this.#world.after(electionTimeoutMs + candidate.id * 40, () => {
       if (!this.#world.alive(candidate.id)) return;
@@ -167,7 +167,7 @@ export class FixtureCluster {
       candidate.role = 'prospective';
       this.#world.quorumLeader = null;
       const source = `broker-${candidate.id}` as const;
-      const asked = this.#world.record(
+      const requestEventId = this.#world.record(
         source,
         {
           kind: 'quorum.prospective',
@@ -176,11 +176,11 @@ export class FixtureCluster {
         },
         cause,
       );
-      const voter = standing[1];
+      const voter = liveVoters[1];
       this.#world.record(
         source,
         { kind: 'quorum.voteAsked', epoch, from: candidate.id, to: voter?.id ?? lost, preVote: true },
-        asked,
+        requestEventId,
       );
       if (!voter) {
         if (attempt < 200) this.#elect(lost, cause, attempt + 1);
@@ -198,17 +198,17 @@ export class FixtureCluster {
             granted: true,
             reason: 'log is up to date',
           },
-          asked,
+          requestEventId,
         );
         candidate.role = 'candidate';
         candidate.epoch = epoch;
         candidate.votedFor = candidate.id;
         this.#world.quorumEpoch = epoch;
-        const stood = this.#world.record(source, { kind: 'quorum.candidate', epoch }, asked);
+        const candidacyEventId = this.#world.record(source, { kind: 'quorum.candidate', epoch }, requestEventId);
         this.#world.record(
           source,
           { kind: 'quorum.voteAsked', epoch, from: candidate.id, to: voter.id, preVote: false },
-          stood,
+          candidacyEventId,
         );
         this.#world.after(18, () => {
           Object.assign(voter, { epoch, votedFor: candidate.id, role: 'follower', deadlineAtMs: null });
@@ -223,11 +223,15 @@ export class FixtureCluster {
               granted: true,
               reason: 'log is up to date',
             },
-            stood,
+            candidacyEventId,
           );
           Object.assign(candidate, { role: 'leader', deadlineAtMs: null });
           this.#world.quorumLeader = candidate.id;
-          const won = this.#world.record(source, { kind: 'quorum.leaderElected', epoch, leader: candidate.id }, stood);
+          const won = this.#world.record(
+            source,
+            { kind: 'quorum.leaderElected', epoch, leader: candidate.id },
+            candidacyEventId,
+          );
           this.#world.record(`broker-${voter.id}`, { kind: 'quorum.following', epoch, leader: candidate.id }, won);
           this.#world.after(24, () => {
             const active = this.#world.record(source, { kind: 'controller.active', epoch }, won);
@@ -360,7 +364,7 @@ export class FixtureCluster {
       );
       Object.assign(node, { role: 'follower', epoch: this.#world.quorumEpoch, votedFor: null });
     }
-    if (broker.registration === 'fenced') this.#comeBack(id, cause, 260);
+    if (broker.registration === 'fenced') this.#unfenceLater(id, cause, 260);
     else if (this.#world.quorumLeader === null) this.#elect(-1, cause, 0);
     this.#world.touchAll(id);
     return null;
@@ -398,12 +402,12 @@ export class FixtureCluster {
         cause,
       );
       if (this.#world.quorumLeader === null) this.#elect(-1, cause, 0);
-      this.#comeBack(id, cause, 200);
+      this.#unfenceLater(id, cause, 200);
     });
     return null;
   }
 
-  #comeBack(id: number, cause: string, delayMs: number): void {
+  #unfenceLater(id: number, cause: string, delayMs: number): void {
     for (const partition of this.#world.partitions) {
       const replica = findReplica(partition, id);
       if (replica && partition.leader !== id && this.#world.chance() < 0.15 && partition.weight > 0) {
@@ -424,7 +428,7 @@ export class FixtureCluster {
     this.#world.after(delayMs, () => {
       const broker = this.#world.broker(id);
       if (broker.process !== 'running') return;
-      if (this.#world.quorumLeader === null) return this.#comeBack(id, cause, delayMs);
+      if (this.#world.quorumLeader === null) return this.#unfenceLater(id, cause, delayMs);
       broker.registration = 'active';
       const unfenced = this.#world.record(
         `broker-${this.#world.quorumLeader}`,
@@ -448,8 +452,8 @@ export class FixtureCluster {
     broker.process = 'stopping';
     broker.registration = 'controlled-shutdown';
     const controller = `broker-${this.#world.quorumLeader ?? id}` as const;
-    const asked = this.#world.record(controller, { kind: 'broker.controlledShutdown', brokerId: id }, cause);
-    this.#world.after(120, () => this.#leaveIsr(id, controller, asked));
+    const requestEventId = this.#world.record(controller, { kind: 'broker.controlledShutdown', brokerId: id }, cause);
+    this.#world.after(120, () => this.#leaveIsr(id, controller, requestEventId));
     this.#world.after(620, () => {
       this.#world.record(
         'supervisor',

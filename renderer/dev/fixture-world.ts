@@ -274,7 +274,7 @@ export class FixtureWorld {
         );
       return;
     }
-    const asked = this.record('broker-1', { kind: 'quorum.candidate', epoch: 4 }, null, 63_600);
+    const candidacyEventId = this.record('broker-1', { kind: 'quorum.candidate', epoch: 4 }, null, 63_600);
     this.record(
       'broker-2',
       {
@@ -286,10 +286,15 @@ export class FixtureWorld {
         granted: true,
         reason: 'log is up to date',
       },
-      asked,
+      candidacyEventId,
       63_590,
     );
-    const won = this.record('broker-1', { kind: 'quorum.leaderElected', epoch: 4, leader: 1 }, asked, 63_588);
+    const won = this.record(
+      'broker-1',
+      { kind: 'quorum.leaderElected', epoch: 4, leader: 1 },
+      candidacyEventId,
+      63_588,
+    );
     this.record('broker-1', { kind: 'controller.active', epoch: 4 }, won, 63_560);
     const registered = [1, 2, 3].map((id) =>
       this.record('broker-1', { kind: 'broker.registered', brokerId: id, brokerEpoch: 10 + id }, won, 63_500 - id * 8),

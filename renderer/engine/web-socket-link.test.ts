@@ -97,17 +97,17 @@ test('backs off between reconnect attempts and keeps the time of the original di
 
 test('rejects pending and new requests after the connection is lost', async () => {
   const { world, link } = connected();
-  const asked = link.bridge.request('workload.stop', {});
+  const pendingRequest = link.bridge.request('workload.stop', {});
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
-  await expect(asked).rejects.toMatchObject({ refusal: { code: 'DISCONNECTED' } });
+  await expect(pendingRequest).rejects.toMatchObject({ refusal: { code: 'DISCONNECTED' } });
   await expect(link.bridge.request('workload.stop', {})).rejects.toMatchObject({ refusal: { code: 'DISCONNECTED' } });
 });
 
 test('times out a request that gets no response', async () => {
   const { world, link } = connected();
-  const asked = link.bridge.request('workload.stop', {});
+  const pendingRequest = link.bridge.request('workload.stop', {});
   world.pass(30_000);
-  await expect(asked).rejects.toMatchObject({ refusal: { code: 'TIMED_OUT' } });
+  await expect(pendingRequest).rejects.toMatchObject({ refusal: { code: 'TIMED_OUT' } });
 });
 
 test('stops reconnecting when the host rejects the token', () => {

@@ -59,8 +59,8 @@ export class ClusterActions {
 
   async broker(verb: BrokerAction, brokerId: number): Promise<void> {
     const text = brokerActionTexts[verb];
-    const answered = await this.#requestOrNotify(`broker.${verb}`, { brokerId }, `Broker ${brokerId} ${text.failed}`);
-    if (answered === undefined) return;
+    const reply = await this.#requestOrNotify(`broker.${verb}`, { brokerId }, `Broker ${brokerId} ${text.failed}`);
+    if (reply === undefined) return;
     const back: BrokerAction | null = verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
     this.#notices.done(
       `Broker ${brokerId} ${text.done}.`,
@@ -116,8 +116,8 @@ export class ClusterActions {
 
   /** Clears and adds faults in a single request. Returns false if it was refused. */
   async replaceFaults(clear: string[], add: Fault[]): Promise<boolean> {
-    const answered = await this.#requestOrNotify('fault.replace', { clear, add }, 'The network could not be changed');
-    return answered !== undefined;
+    const reply = await this.#requestOrNotify('fault.replace', { clear, add }, 'The network could not be changed');
+    return reply !== undefined;
   }
 
   async clearFaults(): Promise<void> {
@@ -125,12 +125,12 @@ export class ClusterActions {
   }
 
   async losePower(brokerId: number): Promise<void> {
-    const answered = await this.#requestOrNotify(
+    const reply = await this.#requestOrNotify(
       'broker.powerLoss',
       { brokerId, torn: false },
       `Broker ${brokerId} could not be switched off`,
     );
-    if (answered === undefined) return;
+    if (reply === undefined) return;
     const start = { label: `Start broker ${brokerId}`, run: () => void this.broker('start', brokerId) };
     this.#notices.done(`Broker ${brokerId} lost power and everything it had not synced.`, start, `broker ${brokerId}`);
   }
@@ -239,8 +239,8 @@ export class ClusterActions {
   }
 
   async requestRepair(repair: RepairKind, place: string): Promise<void> {
-    const answered = await this.#requestOrNotify('incident.repair', { repair, place }, 'The repair failed');
-    if (answered !== undefined) this.#notices.done('Done. Watch the clients to see whether it helped.');
+    const reply = await this.#requestOrNotify('incident.repair', { repair, place }, 'The repair failed');
+    if (reply !== undefined) this.#notices.done('Done. Watch the clients to see whether it helped.');
   }
 
   async closeIncident(): Promise<void> {

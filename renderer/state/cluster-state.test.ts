@@ -10,8 +10,8 @@ test('stops retrying a failed snapshot request after unsubscribing', async () =>
   const request = vi.fn(() => Promise.reject(new Error('the cluster is stopped')));
   const link: EngineLink = {
     bridge: { request, subscribe: () => () => undefined } as unknown as Bridge,
-    watch: (told) => {
-      told({ phase: 'connected' });
+    watch: (listener) => {
+      listener({ phase: 'connected' });
       return () => undefined;
     },
     retry: () => undefined,

@@ -43,7 +43,7 @@ export function inputToStore(defaults: FormValues, current: FormValues): FormVal
 }
 
 /** Applies the stored values one by one, so that an invalid value loses only its own field. */
-export function restoredInput<Values extends FormValues>(
+export function mergeStoredInput<Values extends FormValues>(
   schema: v.GenericSchema<unknown, Values>,
   defaults: Values,
   stored: FormValues,

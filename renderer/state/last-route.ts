@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { readRoute, type Route, writeRoute } from './route.ts';
 
-export const lastRouteEntry = 'lastRoute';
+export const lastRoutePreferenceName = 'lastRoute';
 /**
  * The last route as it is stored. A hash without a workspace id refers to the cluster that the app was started with, so
  * `home` records that cluster's data directory.

@@ -96,13 +96,13 @@ function meets(partition: PartitionView, condition: HealthFilter): boolean {
   return true;
 }
 
-export function isOffline(partition: PartitionView): boolean {
+export function hasNoLeaderInMetadata(partition: PartitionView): boolean {
   return partition.leader < 0;
 }
 
 /** Whether the partition is unavailable because it has no leader, or the leader named in the metadata is offline. */
 export function isLeaderless(partition: PartitionView): boolean {
-  return isOffline(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
+  return hasNoLeaderInMetadata(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
 }
 
 /** Uses Kafka's definition: replicas that a reassignment is adding do not count as missing. */

@@ -1,7 +1,7 @@
 // Reopens the last route when the page is loaded without a URL hash, and stores every later route.
 
 import { untrack } from 'svelte';
-import { lastRouteEntry, lastRouteSchema, routeToRemember, routeToReopen } from './last-route.ts';
+import { lastRoutePreferenceName, lastRouteSchema, routeToRemember, routeToReopen } from './last-route.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
@@ -19,11 +19,11 @@ export function rememberRoute(router: Router, store: PreferenceStore, workspaces
       // Reopen the last route only if the URL has no hash, that is, if the user has neither followed a link nor
       // navigated yet.
       if (isFirstRun && location.hash === '') {
-        const last = routeToReopen(store.get(lastRouteEntry, lastRouteSchema, null), all);
+        const last = routeToReopen(store.get(lastRoutePreferenceName, lastRouteSchema, null), all);
         if (last !== null) router.reopen(last);
       }
       isFirstRun = false;
-      store.set(lastRouteEntry, routeToRemember(router.route, all));
+      store.set(lastRoutePreferenceName, routeToRemember(router.route, all));
     });
   });
 }

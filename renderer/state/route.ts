@@ -20,8 +20,8 @@ export const homeRoute: Route = { workspace: null, screen: 'cluster', path: [], 
 
 /** Parses a URL hash. An unknown screen falls back to the home screen. */
 export function readRoute(hash: string): Route {
-  const [place = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
-  const parts = place.split('/').map(decode);
+  const [pathPart = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
+  const parts = pathPart.split('/').map(decode);
   const workspace = /^@[\w.-]{1,64}$/.test(parts[0] ?? '') ? (parts.shift()?.slice(1) ?? null) : null;
   const [first = '', ...rest] = parts;
   const screen = screenDefinitions.find(({ name }) => name === first)?.name;
@@ -36,9 +36,9 @@ export function readRoute(hash: string): Route {
 
 export function writeRoute(route: Route): string {
   const scope = route.workspace === null ? '' : `@${route.workspace}/`;
-  const place = scope + [route.screen, ...route.path].map(encodeURIComponent).join('/');
+  const pathPart = scope + [route.screen, ...route.path].map(encodeURIComponent).join('/');
   const search = new URLSearchParams(route.query).toString();
-  return `#/${place}${search === '' ? '' : `?${search}`}`;
+  return `#/${pathPart}${search === '' ? '' : `?${search}`}`;
 }
 
 function decode(part: string): string {

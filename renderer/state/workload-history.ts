@@ -2,7 +2,7 @@
 
 import type { WorkloadView } from '../../main/contract/views.ts';
 
-export const historySpanMs = 60_000;
+export const workloadHistorySpanMs = 60_000;
 /** The ring buffer's capacity, which covers 60 s at up to 20 cluster updates per second. */
 const samplesMax = 1_200;
 

@@ -79,7 +79,7 @@ export const mechanismLabels: Readonly<Record<ExternalSettings['mechanism'], Mec
   },
 };
 
-export const loginSources: readonly { readonly id: LoginSource['from']; readonly label: string }[] = [
+export const credentialSourceOptions: readonly { readonly id: LoginSource['from']; readonly label: string }[] = [
   { id: 'form', label: 'This form' },
   { id: 'environment', label: 'Environment' },
   { id: 'file', label: 'File' },

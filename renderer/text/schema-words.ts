@@ -29,10 +29,10 @@ type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
  * Describes a subject's effective compatibility level. The second argument is the registry's global level, or null if
  * unknown.
  */
-export function compatibilityLevelText({ level, builtInLevel }: Levels, forAll: string | null): string {
+export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLevel: string | null): string {
   if (level === undefined) return unknown;
   if (builtInLevel !== undefined) return `${builtInLevel} (built-in default)`;
-  return level ?? `${forAll ?? ''} (default)`.trimStart();
+  return level ?? `${globalLevel ?? ''} (default)`.trimStart();
 }
 
 /**

@@ -17,7 +17,7 @@ export function timeZoneLabel(): string {
  * Returns the IANA name of the selected time zone. Requests include it, because the engine may run on a machine in
  * another zone.
  */
-export function zoneName(): string {
+export function selectedTimeZoneName(): string {
   return chosen() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 

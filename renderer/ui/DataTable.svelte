@@ -44,7 +44,7 @@
   import type { MenuItem } from './Menu.svelte';
   import RowMenu from './RowMenu.svelte';
   import { sortRows } from './sort-rows.ts';
-  import { overscanRows, scrollToRow, type TableScrollAnchor, visibleRowWindow } from './window-of-rows.ts';
+  import { overscanRows, scrollTopToRevealRow, type TableScrollAnchor, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -205,9 +205,9 @@
         void tick().then(() => element.scrollTo({ top: wanted }));
       }
     }
-    untrack(notePlace);
+    untrack(recordScrollAnchor);
   });
-  function notePlace(): void {
+  function recordScrollAnchor(): void {
     const index = Math.floor(scrollTop / rowHeight);
     const row = sorted[index];
     firstShown = row === undefined ? null : { key: keyOf(row), within: scrollTop - index * rowHeight };
@@ -222,7 +222,7 @@
     if (key === revealed || key === null || index < 0) return;
     revealed = key;
     untrack(() => {
-      const top = scrollToRow(index, scrollTop, viewHeight, rowHeight, headHeight);
+      const top = scrollTopToRevealRow(index, scrollTop, viewHeight, rowHeight, headHeight);
       // Keep the table scrolled down by more than one row. At the very top it follows new rows, which would push the
       // selected row out of view.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
@@ -230,9 +230,9 @@
     });
   });
 
-  let hasReturned = false;
+  let isScrollRestored = false;
   $effect(() => {
-    if (hasReturned || returnTo === null || !scroller) return;
+    if (isScrollRestored || returnTo === null || !scroller) return;
     const { key, within } = returnTo;
     const index = sorted.findIndex((row) => keyOf(row) === key);
     if (index < 0) return;
@@ -240,12 +240,12 @@
     scroller.scrollTo({ top });
     // The scroll falls short if too few rows have loaded below the saved position. In that case, try again when more
     // rows arrive.
-    hasReturned = Math.abs(scroller.scrollTop - top) < 1;
+    isScrollRestored = Math.abs(scroller.scrollTop - top) < 1;
     scrollTop = scroller.scrollTop;
     untrack(() => {
       // Do not scroll to the selected row, which would override the restored position.
       revealed = selectedKey;
-      notePlace();
+      recordScrollAnchor();
     });
   });
 
@@ -281,7 +281,7 @@
     if (row === undefined) return;
     activeKey = keyOf(row);
     onselect?.(row);
-    const top = scrollToRow(sorted.indexOf(row), scrollTop, viewHeight, rowHeight, headHeight);
+    const top = scrollTopToRevealRow(sorted.indexOf(row), scrollTop, viewHeight, rowHeight, headHeight);
     if (top !== null) scroller?.scrollTo({ top });
   }
 
@@ -349,7 +349,7 @@
   {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => {
     scrollTop = event.currentTarget.scrollTop;
-    if (keepPlace || onplace) notePlace();
+    if (keepPlace || onplace) recordScrollAnchor();
   }}
 >
   <div

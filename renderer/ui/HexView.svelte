@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { bytesPerRow, type ByteRange, formatHexRow, hexRowCount, rangeContains } from './hex-rows.ts';
-  import { scrollToRow, visibleRowWindow } from './window-of-rows.ts';
+  import { scrollTopToRevealRow, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -55,7 +55,13 @@
   $effect(() => {
     const target = marked ?? chosen;
     if (!target || !scroller) return;
-    const top = scrollToRow(Math.floor(target.from / bytesPerRow), scroller.scrollTop, viewHeight, rowHeight, 0);
+    const top = scrollTopToRevealRow(
+      Math.floor(target.from / bytesPerRow),
+      scroller.scrollTop,
+      viewHeight,
+      rowHeight,
+      0,
+    );
     if (top !== null) scroller.scrollTo({ top: Math.max(0, top - rowHeight * 2) });
   });
 
@@ -77,7 +83,7 @@
     else return;
     event.preventDefault();
     onhover?.(at);
-    const top = scrollToRow(Math.floor(at / bytesPerRow), scrollTop, viewHeight, rowHeight, 0);
+    const top = scrollTopToRevealRow(Math.floor(at / bytesPerRow), scrollTop, viewHeight, rowHeight, 0);
     if (top !== null) scroller?.scrollTo({ top });
   }
 </script>

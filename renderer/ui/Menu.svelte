@@ -50,27 +50,27 @@
   }: Props = $props();
   const uid = $props.id();
 
-  let isNear = $state(false);
+  let isMounted = $state(false);
   // Mount the menu when it is opened. It stays mounted afterwards, because it must restore focus when it closes.
   $effect.pre(() => {
-    if (open) isNear = true;
+    if (open) isMounted = true;
   });
   let given = $state.raw<Readonly<Record<string, unknown>> | null>(null);
-  const markNear = (): void => void (isNear = true);
-  const atRest = {
+  const mountMenu = (): void => void (isMounted = true);
+  const initialTriggerProps = {
     'aria-haspopup': 'menu',
     'aria-expanded': 'false',
     'data-state': 'closed',
-    onpointerenter: markNear,
-    onfocus: markNear,
+    onpointerenter: mountMenu,
+    onfocus: mountMenu,
     // Open the menu on a click too, because a screen reader can click the button without hovering over it or focusing
     // it.
     onclick: () => (open = true),
   };
 </script>
 
-{@render trigger?.({ props: given ?? atRest })}
-{#if isNear}
+{@render trigger?.({ props: given ?? initialTriggerProps })}
+{#if isMounted}
   <DropdownMenu.Root bind:open>
     {#if trigger}
       <DropdownMenu.Trigger>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Field from './Field.svelte';
-  import { numberValidationMessage, describeRange } from './number-problem.ts';
+  import { numberValidationMessage, describeNumberRange } from './number-problem.ts';
 
   /**
    * With `inline`, there is no room for a validation message, so the field shows a colored border and a tooltip
@@ -72,7 +72,7 @@
       bind:this={input}
       style:width={width && `${width}px`}
       aria-invalid={validationMessage !== null || props['aria-invalid']}
-      data-tip={inline ? (validationMessage ?? describeRange(min, max)) : undefined}
+      data-tip={inline ? (validationMessage ?? describeNumberRange(min, max)) : undefined}
       oninput={read}
       oninvalid={check}
     />

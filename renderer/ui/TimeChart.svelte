@@ -25,8 +25,8 @@
   import { type TimeGap, mergeGaps, findTimeGaps } from './time-gaps.ts';
 
   /** The width of the y axis and the padding to the right of the plot, in pixels. */
-  const valuesWidth = 56;
-  const endRoom = 8;
+  const yAxisWidth = 56;
+  const rightPadding = 8;
   const letterWidth = 6.2;
   const wholeSteps = Array.from({ length: 13 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
   type Props = {
@@ -97,7 +97,7 @@
     ...series.map((one) => one.values as (number | null)[]),
   ]);
   /** A key built from chart options that uPlot cannot update in place. The chart is recreated when the key changes. */
-  const form = $derived(
+  const optionsKey = $derived(
     JSON.stringify([
       theme,
       elapsedMs === null,
@@ -124,8 +124,8 @@
   }
 
   /** Break the line only after this many intervals without data, because a single value may be late or missing. */
-  const missesMost = 3;
-  const gapSeconds = $derived(everyMs === null ? Infinity : (missesMost * everyMs) / 1000);
+  const missedIntervalsMax = 3;
+  const gapSeconds = $derived(everyMs === null ? Infinity : (missedIntervalsMax * everyMs) / 1000);
   function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: TimeGap[]): TimeGap[] {
     const place = (time: number): number => plot.valToPos(time, 'x', true);
     const ofTime = findTimeGaps([...plot.data[0]], gapSeconds);
@@ -138,7 +138,7 @@
     return {
       width: Math.max(50, width),
       height,
-      padding: [8, endRoom, 0, 0],
+      padding: [8, rightPadding, 0, 0],
       legend: { show: false },
       cursor: {
         y: false,
@@ -172,10 +172,10 @@
             // Without data the axis has no meaningful times.
             if (times.length === 0) return ticks.map(() => '');
             const { min = 0, max = 1 } = scales['x'] ?? {};
-            const perSecond = (width - valuesWidth - endRoom) / ((max ?? 1) - (min ?? 0));
+            const perSecond = (width - yAxisWidth - rightPadding) / ((max ?? 1) - (min ?? 0));
             return ticks.map((tick) => {
               const label = elapsedMs === null ? clockOf(tick * 1000) : `${Number(tick.toFixed(3))} s`;
-              const room = ((max ?? 1) - tick) * perSecond + endRoom;
+              const room = ((max ?? 1) - tick) * perSecond + rightPadding;
               return room < (label.length * letterWidth) / 2 ? '' : label;
             });
           },
@@ -183,7 +183,7 @@
         {
           ...axis,
           font,
-          size: valuesWidth,
+          size: yAxisWidth,
           // Give even a short chart a second tick. Without one, the scale cannot be read.
           space: Math.min(32, (height - 32) * 0.4),
           ...(whole ? { incrs: wholeSteps } : {}),
@@ -215,15 +215,15 @@
   }
   let at = $state<number | null>(null);
   let isHovered = $state(false);
-  const shownAt = $derived(at ?? placeOf(atMs));
+  const shownAt = $derived(at ?? indexAtTime(atMs));
 
-  function placeOf(moment: number | null): number {
+  function indexAtTime(moment: number | null): number {
     const next = moment === null ? -1 : times.findIndex((time) => time > moment);
     return next < 0 ? times.length - 1 : Math.max(0, next - 1);
   }
 
   $effect(() => {
-    void form;
+    void optionsKey;
     void height;
     if (!host || width === 0) return;
     const element = host;
@@ -256,7 +256,7 @@
   const shadings = $derived.by(() => {
     const [from, to] = elapsedRange();
     const x = (ms: number): number =>
-      valuesWidth + Math.min(1, Math.max(0, (ms / 1000 - from) / (to - from))) * (width - valuesWidth - endRoom);
+      yAxisWidth + Math.min(1, Math.max(0, (ms / 1000 - from) / (to - from))) * (width - yAxisWidth - rightPadding);
     const visible = bands
       .map((band) => ({ text: band.label, left: x(band.fromMs), length: x(band.toMs ?? Infinity) - x(band.fromMs) }))
       .filter(({ length }) => length > 0);

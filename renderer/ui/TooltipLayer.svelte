@@ -4,19 +4,19 @@
   accessible name depends on it.
 -->
 <script lang="ts">
-  import type { TooltipTermExplainer, Explanation } from './explainer.ts';
+  import type { TooltipTermExplainer, TermExplanation } from './explainer.ts';
 
   const { explainer }: { explainer: TooltipTermExplainer } = $props();
   const showAfterMs = 350;
   const margin = 8;
   /** Truncate long text, such as a message value. The details panel shows the rest. */
-  const lettersMax = 600;
+  const charactersMax = 600;
   let text = $state<string | null>(null);
   let target: Element | null = null;
   /** The element under the pointer whose text may be truncated. */
-  let cuttable: Element | null = null;
+  let truncatable: Element | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let explanation = $state.raw<Explanation | null>(null);
+  let explanation = $state.raw<TermExplanation | null>(null);
   let explanationTimer: ReturnType<typeof setTimeout> | undefined;
   /**
    * Whether the last input was Tab or an arrow key. Terms are explained on focus only during keyboard navigation, not
@@ -33,11 +33,11 @@
     const at = event.target instanceof Element ? event.target : null;
     const under = at?.closest('.truncate, .whole-words') ?? null;
     const next = at?.closest('[data-tip]') ?? under;
-    if (next === target && under === cuttable) return;
+    if (next === target && under === truncatable) return;
     hide();
     if (next === null || (event.type === 'focusin' && !next.matches(':focus-visible'))) return;
     target = next;
-    cuttable = under;
+    truncatable = under;
     timer = setTimeout(() => {
       text = tipOf(next);
       changes.observe(next, { attributeFilter: ['data-tip'], characterData: true, childList: true, subtree: true });
@@ -57,7 +57,7 @@
     if (isNavigating && control instanceof Element) explainLater(() => explainer.forControl(control));
   }
 
-  function explainLater(find: () => Explanation | null): void {
+  function explainLater(find: () => TermExplanation | null): void {
     clearTimeout(explanationTimer);
     explanation = null;
     explanationTimer = setTimeout(() => (explanation = find()), showAfterMs);
@@ -70,7 +70,7 @@
 
   const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
   /** A `.whole-words` element truncates by wrapping onto a hidden second line, so check its height too. */
-  const isCut = (element: Element): boolean =>
+  const isTruncated = (element: Element): boolean =>
     element.scrollWidth > element.clientWidth ||
     (element.matches('.whole-words') && element.scrollHeight > 1.5 * element.clientHeight);
 
@@ -81,11 +81,12 @@
   function tipOf(element: Element): string | null {
     const own = element.textContent.trim();
     const given = element.getAttribute('data-tip') ?? own;
-    const isOwn = given === own && ![element, ...element.querySelectorAll('.truncate')].some(isCut);
-    const whole = cuttable !== null && element.contains(cuttable) && isCut(cuttable) ? textOf(cuttable) : '';
+    const isOwn = given === own && ![element, ...element.querySelectorAll('.truncate')].some(isTruncated);
+    const whole =
+      truncatable !== null && element.contains(truncatable) && isTruncated(truncatable) ? textOf(truncatable) : '';
     const tip = [given.includes(whole) ? '' : whole, isOwn ? '' : given].filter((each) => each !== '').join('\n');
     if (tip === '') return null;
-    return tip.length > lettersMax ? `${tip.slice(0, lettersMax)}…` : tip;
+    return tip.length > charactersMax ? `${tip.slice(0, charactersMax)}…` : tip;
   }
 
   function hide(): void {
@@ -94,7 +95,7 @@
     explanation = null;
     changes.disconnect();
     target = null;
-    cuttable = null;
+    truncatable = null;
     text = null;
   }
 

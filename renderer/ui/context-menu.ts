@@ -1,18 +1,18 @@
 // Opens the menu of the nearest enclosing element on a right click.
 
 /** Returns true if a menu was opened. Selected text, links and form fields keep the browser's context menu. */
-export function openMenuAt(target: EventTarget | null): boolean {
+export function openNearestMenu(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || target.closest('input, textarea, a[href], [contenteditable="true"]'))
     return false;
   if (getSelection()?.isCollapsed === false) return false;
   for (
-    let place: Element | null = target;
-    place !== null && !place.matches('main, body');
-    place = place.parentElement
+    let ancestor: Element | null = target;
+    ancestor !== null && !ancestor.matches('main, body');
+    ancestor = ancestor.parentElement
   ) {
-    const triggers = place.matches('[aria-haspopup="menu"]')
-      ? [place]
-      : place.querySelectorAll('[aria-haspopup="menu"]');
+    const triggers = ancestor.matches('[aria-haspopup="menu"]')
+      ? [ancestor]
+      : ancestor.querySelectorAll('[aria-haspopup="menu"]');
     // Stop at an ancestor with several menu buttons, because it is unclear which one applies to the clicked element.
     if (triggers.length > 1) return false;
     const [trigger] = triggers;

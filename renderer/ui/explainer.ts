@@ -1,6 +1,6 @@
 // The interface through which the tooltip explains words on the page.
 
-export type Explanation = {
+export type TermExplanation = {
   readonly title: string;
   readonly text: string;
   readonly hint: string;
@@ -10,7 +10,7 @@ export type Explanation = {
 
 export type TooltipTermExplainer = {
   /** Explains the word at a point in the element's own text, or returns null if it needs no explanation. */
-  atPoint(element: Element, x: number, y: number): Explanation | null;
+  atPoint(element: Element, x: number, y: number): TermExplanation | null;
   /** Explains the label of a control that received keyboard focus. */
-  forControl(control: Element): Explanation | null;
+  forControl(control: Element): TermExplanation | null;
 };

@@ -24,7 +24,7 @@ export function visibleRowWindow(
 }
 
 /** Returns the scroll position that fully reveals a row below a sticky header, or null if it is already visible. */
-export function scrollToRow(
+export function scrollTopToRevealRow(
   index: number,
   scrollTop: number,
   viewHeight: number,

@@ -49,7 +49,7 @@
   $effect(() => {
     // Reload the list when a run starts or ends.
     void running;
-    void runs.load(cluster.responses.request('drill.runs', {}).then((answer) => answer.runs));
+    void runs.load(cluster.responses.request('drill.runs', {}).then((response) => response.runs));
   });
 </script>
 

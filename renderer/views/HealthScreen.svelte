@@ -9,7 +9,7 @@
   import { replicationFingerprint } from '../features/health/fingerprint.ts';
   import { HealthState } from '../features/health/health-state.svelte.ts';
   import NotCheckedTab from '../features/health/NotCheckedTab.svelte';
-  import { readTargets } from '../features/health/what-if-address.ts';
+  import { parseOutageTargetsParameter } from '../features/health/what-if-address.ts';
   import WhatIfTab from '../features/health/WhatIfTab.svelte';
   import RehearsalPage from '../features/rehearsal/RehearsalPage.svelte';
   import { getModel, getPage } from '../state/context.ts';
@@ -61,7 +61,7 @@
    * otherwise.
    */
   async function saveReport(): Promise<void> {
-    const { targets } = readTargets(tab === 'what-if' ? router.query('without') : '');
+    const { targets } = parseOutageTargetsParameter(tab === 'what-if' ? router.query('without') : '');
     const clusterName = model.current.facts.bootstrap;
     const { html } = await cluster.bridge.request('health.report', { clusterName, without: targets });
     saveFile(targets.length === 0 ? 'highwater-health.html' : 'highwater-what-if.html', 'text/html', html);

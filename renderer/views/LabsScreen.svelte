@@ -11,11 +11,11 @@
   const { router } = getPage();
   const model = getModel();
   const lab = $derived(router.route.path[0]);
-  const isElsewhere = $derived(model.current.facts.external !== null);
+  const isExternal = $derived(model.current.facts.external !== null);
 </script>
 
 <main>
-  {#if isElsewhere && (lab === 'delivery' || lab === 'rebalances' || lab === 'log')}
+  {#if isExternal && (lab === 'delivery' || lab === 'rebalances' || lab === 'log')}
     <LabFrame current={lab} about="needs a local cluster">
       <NeedsLocal title="This lab needs a local cluster"
         >{lab === 'log'

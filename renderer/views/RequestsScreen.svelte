@@ -57,11 +57,11 @@
    * newer requests keeps the rows from moving. Null otherwise.
    */
   let heldAt = $state<number | null>(null);
-  let isPointed = $state(false);
-  let isAway = $state(false);
+  let isHovered = $state(false);
+  let isScrolledDown = $state(false);
   function hold(pointed: boolean, away: boolean): void {
-    isPointed = pointed;
-    isAway = away;
+    isHovered = pointed;
+    isScrolledDown = away;
     const newest = (): number | null => feed.requests.reduce((last, { id }) => Math.max(last, id), 0) || null;
     heldAt = pointed || away ? (heldAt ?? newest()) : null;
   }
@@ -103,7 +103,7 @@
   function see(visible: readonly RequestView[]): void {
     seen = visible;
     const away = visible.length > 0 && visible[0]?.id !== untrack(() => rows[0]?.id);
-    if (away !== untrack(() => isAway)) untrack(() => hold(isPointed, away));
+    if (away !== untrack(() => isScrolledDown)) untrack(() => hold(isHovered, away));
     if (!away) inView = visible;
     else
       scaling ??= setTimeout(() => {
@@ -234,8 +234,8 @@
       <div
         class="list"
         role="presentation"
-        onpointerenter={() => hold(true, isAway)}
-        onpointerleave={() => hold(false, isAway)}
+        onpointerenter={() => hold(true, isScrolledDown)}
+        onpointerleave={() => hold(false, isScrolledDown)}
       >
         <DataTable
           label="Requests, newest first"
@@ -282,7 +282,7 @@
           >{formatCount(unlisted)} not listed: too many at once</span
         >{/if}
       {#if found.length > listed.length}<span role="status"
-          >{formatCount(found.length - listed.length)} newer {isPointed
+          >{formatCount(found.length - listed.length)} newer {isHovered
             ? 'held back while you point at the list'
             : 'at the top of the list'}</span
         >{/if}

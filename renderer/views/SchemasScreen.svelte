@@ -9,7 +9,7 @@
 
   const { actions: clusterActions, router } = getPage();
   const model = getModel();
-  const isElsewhere = $derived(model.current.facts.external !== null);
+  const isExternal = $derived(model.current.facts.external !== null);
   const subject = $derived(router.route.screen === 'schemas' ? router.route.path[0] : undefined);
   let isEnabling = $state(false);
 
@@ -24,13 +24,13 @@
   {#if !model.current.facts.schemaRegistryUrl}
     <PageHead title="Schemas" />
     <EmptyState
-      title={isElsewhere ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
+      title={isExternal ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
     >
-      {#if isElsewhere}Disconnect, name the registry in the settings of the connection, and connect again.
+      {#if isExternal}Disconnect, name the registry in the settings of the connection, and connect again.
       {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
         brokers.{/if}
       {#snippet actions()}
-        {#if isElsewhere}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
+        {#if isExternal}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
         {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}
             >{isEnabling ? 'Enabling…' : 'Enable schema registry'}</Button
           >{/if}

@@ -12,14 +12,14 @@ import { readCpuSeconds } from './processes.ts';
 const processCount = 3;
 const partitionCount = 10_000;
 const indexBytes = 10 * 1024 * 1024;
-const restSeconds = 20;
+const idleSeconds = 20;
 /**
  * The Fetch interval and message sizes of an idle cluster with Kafka's defaults. Each of the three brokers polls the
  * other two. The two brokers that are not the active controller each poll it on two more connections.
  */
 const pollMs = 500;
 const pollBytes = 71;
-const answerBytes = 21;
+const responseBytes = 21;
 
 type Task =
   | { readonly kind: 'files'; readonly directory: string }
@@ -41,9 +41,9 @@ function makePartition(directory: string): void {
   make('leader-epoch-checkpoint', '0\n1\n0 0\n', 0);
 }
 
-function answer(socket: Socket): void {
+function respond(socket: Socket): void {
   socket.setNoDelay(true);
-  socket.on('data', () => socket.write(Buffer.alloc(answerBytes)));
+  socket.on('data', () => socket.write(Buffer.alloc(responseBytes)));
   socket.on('error', () => undefined);
 }
 
@@ -61,7 +61,7 @@ function poll(port: number): void {
 }
 
 function work(): void {
-  const server: Server = createServer(answer).listen(0, '127.0.0.1', () => {
+  const server: Server = createServer(respond).listen(0, '127.0.0.1', () => {
     const address = server.address();
     process.send?.({ port: typeof address === 'object' ? address?.port : 0 });
   });
@@ -78,12 +78,12 @@ async function measure(): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-bare-'));
   const workers = Array.from({ length: processCount }, () => fork(process.argv[1] ?? '', ['worker']));
   const pids = workers.flatMap(({ pid }) => (pid === undefined ? [] : [pid]));
-  const told = <T>(): Promise<T[]> =>
+  const nextMessages = <T>(): Promise<T[]> =>
     Promise.all(
       workers.map((worker) => new Promise<T>((resolve) => worker.once('message', (message) => resolve(message as T)))),
     );
   try {
-    const ports = (await told<{ readonly port: number }>()).map(({ port }) => port);
+    const ports = (await nextMessages<{ readonly port: number }>()).map(({ port }) => port);
     for (const [index, worker] of workers.entries()) {
       const others = ports.filter((_, other) => other !== index);
       worker.send({
@@ -91,15 +91,15 @@ async function measure(): Promise<void> {
         ports: index === 0 ? others : [...others, ports[0] ?? 0, ports[0] ?? 0],
       } satisfies Task);
     }
-    await new Promise((resolve) => setTimeout(resolve, restSeconds * 500));
+    await new Promise((resolve) => setTimeout(resolve, idleSeconds * 500));
     const before = readCpuSeconds(pids);
-    await new Promise((resolve) => setTimeout(resolve, restSeconds * 1000));
-    const restPercent = ((readCpuSeconds(pids) - before) / restSeconds) * 100;
+    await new Promise((resolve) => setTimeout(resolve, idleSeconds * 1000));
+    const restPercent = ((readCpuSeconds(pids) - before) / idleSeconds) * 100;
     console.log(`messages of three brokers at rest: ${restPercent.toFixed(2)} % of a core`);
 
     const usedBefore = readCpuSeconds(pids);
     const startedMs = performance.now();
-    const done = told();
+    const done = nextMessages();
     for (const [index, worker] of workers.entries()) {
       const own = join(directory, String(index));
       mkdirSync(own);

@@ -63,7 +63,7 @@ export class ClusterObserver {
   /** Requests metadata from node `from`, or by default from the first reachable node. */
   async metadata(topic: string | null, from?: number): Promise<MetadataResponse> {
     const topics = topic === null ? [] : [{ name: topic }];
-    return this.#ask(from, (connection) => connection.send(metadataApi, { topics, allowAutoTopicCreation: false }));
+    return this.#request(from, (connection) => connection.send(metadataApi, { topics, allowAutoTopicCreation: false }));
   }
 
   /**
@@ -101,29 +101,29 @@ export class ClusterObserver {
       replicationFactor: Math.min(3, this.#nodes.length),
       configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
     };
-    const answer = await this.#ask(undefined, (connection) =>
+    const response = await this.#request(undefined, (connection) =>
       connection.send(createTopicsApi, { topics: [topic], timeoutMs: 30_000 }),
     );
-    const result = answer.topics[0];
+    const result = response.topics[0];
     if (result?.errorCode !== 0) {
       throw new Error(`CreateTopics: ${errorName(result?.errorCode ?? -1)} ${result?.errorMessage ?? ''}`);
     }
   }
 
   async deleteTopic(name: string): Promise<void> {
-    await this.#ask(undefined, (connection) =>
+    await this.#request(undefined, (connection) =>
       connection.send(deleteTopicsApi, { topics: [{ name }], topicNames: [name], timeoutMs: 30_000 }),
     );
   }
 
   /** Waits until every broker reports all replicas of the topic as in sync. */
   async untilInSync(name: string, timeoutMs = 120_000): Promise<ObservedTopicMetadata> {
-    const isWhole = (view: ObservedTopicMetadata | null): boolean =>
+    const isFullyInSync = (view: ObservedTopicMetadata | null): boolean =>
       view !== null && view.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
     return pollUntil(`every replica of ${name} in sync`, timeoutMs, async () => {
       try {
         const views = await Promise.all(this.#nodes.map((node) => this.topic(name, node.id)));
-        return views.every(isWhole) ? (views[0] ?? null) : null;
+        return views.every(isFullyInSync) ? (views[0] ?? null) : null;
       } catch {
         return null;
       }
@@ -138,10 +138,10 @@ export class ClusterObserver {
       const led = view.partitions.filter((each) => each.leaderId === id);
       if (led.length === 0) continue;
       const partitions = led.map(({ partitionIndex }) => ({ partitionIndex, timestamp: latest }));
-      const answer = await this.#ask(id, (connection) =>
+      const response = await this.#request(id, (connection) =>
         connection.send(listOffsetsApi, { replicaId: -1, topics: [{ name, partitions }], timeoutMs: 10_000 }),
       );
-      for (const each of answer.topics[0]?.partitions ?? []) {
+      for (const each of response.topics[0]?.partitions ?? []) {
         if (each.errorCode !== 0) throw new Error(`ListOffsets: ${errorName(each.errorCode)}`);
         ends.set(each.partitionIndex, each.offset);
       }
@@ -149,7 +149,7 @@ export class ClusterObserver {
     return ends;
   }
 
-  async #ask<T>(from: number | undefined, request: (connection: RpcClient) => Promise<T>): Promise<T> {
+  async #request<T>(from: number | undefined, request: (connection: RpcClient) => Promise<T>): Promise<T> {
     const nodes = from === undefined ? this.#nodes : this.#nodes.filter(({ id }) => id === from);
     let lastError: unknown = new Error('no node');
     for (const node of nodes) {
@@ -182,9 +182,9 @@ export async function findActiveController(
       let connection: RpcClient | null = null;
       try {
         connection = await connectClient({ host, port: controllerPort }, probeTimeoutMs);
-        const answer = await connection.send(describeQuorumApi, { topics });
-        const partition = answer.topics[0]?.partitions[0];
-        if (answer.errorCode !== 0 || partition === undefined || partition.errorCode !== 0) return null;
+        const response = await connection.send(describeQuorumApi, { topics });
+        const partition = response.topics[0]?.partitions[0];
+        if (response.errorCode !== 0 || partition === undefined || partition.errorCode !== 0) return null;
         return partition.leaderId < 0 ? null : { id: partition.leaderId, epoch: partition.leaderEpoch };
       } catch {
         return null;
@@ -193,5 +193,5 @@ export async function findActiveController(
       }
     }),
   );
-  return answers.find((answer) => answer !== null) ?? null;
+  return answers.find((response) => response !== null) ?? null;
 }

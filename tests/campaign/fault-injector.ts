@@ -75,8 +75,8 @@ export class FaultInjector {
    * Kafka assumes that a broker may have lost data after any unclean shutdown, even a kill (KIP-966). It tolerates only
    * min.insync.replicas − 1 such brokers at once, which is one in this cluster.
    */
-  #isPowerWindow = false;
-  #killing = 0;
+  #isPowerLossInProgress = false;
+  #uncleanShutdownCount = 0;
   #isOver = false;
 
   constructor(options: FaultInjectorOptions) {
@@ -113,7 +113,8 @@ export class FaultInjector {
   #choose(kind: CampaignFaultKind): number[] | null {
     const { brokerIds, random } = this.#options;
     const isUnclean = kind === 'kill' || kind === 'kill-two' || kind === 'bad-disk' || kind === 'power-loss';
-    if (isUnclean && (this.#isPowerWindow || (kind === 'power-loss' && this.#killing > 0))) return null;
+    if (isUnclean && (this.#isPowerLossInProgress || (kind === 'power-loss' && this.#uncleanShutdownCount > 0)))
+      return null;
     if (kind === 'rolling-restart') return this.#busy.size === 0 ? [...brokerIds] : null;
     const free = brokerIds.filter((id) => !this.#busy.has(id));
     const first = free[random.below(free.length)];
@@ -161,25 +162,25 @@ export class FaultInjector {
 
   async #kill(brokerIds: readonly number[], durationMs: number): Promise<void> {
     const { control, sleep } = this.#options;
-    this.#killing++;
+    this.#uncleanShutdownCount++;
     try {
       await Promise.all(brokerIds.map((each) => control.kill(each)));
       await sleep(durationMs);
       await Promise.all(brokerIds.map((each) => control.start(each)));
     } finally {
-      this.#killing--;
+      this.#uncleanShutdownCount--;
     }
   }
 
   async #losePower(id: number, durationMs: number): Promise<void> {
     const { control, random, sleep, whole } = this.#options;
-    this.#isPowerWindow = true;
+    this.#isPowerLossInProgress = true;
     await whole();
     await control.powerLoss(id, { torn: random.below(2) === 0 });
     await sleep(durationMs);
     await control.start(id);
     void whole().then(() => {
-      this.#isPowerWindow = false;
+      this.#isPowerLossInProgress = false;
     });
   }
 
@@ -188,7 +189,7 @@ export class FaultInjector {
     const pid = pidOf(brokerId);
     if (pid !== null) this.doomedPids.add(pid);
     const operations = ([['write'], ['sync'], ['read', 'write', 'sync']] as const)[random.below(3)] ?? ['write'];
-    this.#killing++;
+    this.#uncleanShutdownCount++;
     try {
       const fault = await control.addFault(
         random.below(2) === 0
@@ -202,7 +203,7 @@ export class FaultInjector {
       await sleep(exitMsMax);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {
-      this.#killing--;
+      this.#uncleanShutdownCount--;
     }
   }
 

@@ -12,7 +12,7 @@ import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 import { runCommand } from '../compatibility/clients.ts';
 import { resolveCliPath } from '../compatibility/kafka-opens/nodes.ts';
 import { runJava } from '../compatibility/programs/jvm.ts';
-import { brokerIds, groups, partitionCounts, racks, WeakCluster } from './weak-cluster.ts';
+import { brokerIds, groups, partitionCounts, racks, MisconfiguredKafkaCluster } from './weak-cluster.ts';
 
 type Outage = {
   readonly without: string;
@@ -85,7 +85,7 @@ function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutp
 }
 
 /** Prints one row of the report, and returns whether all three results are equal. */
-async function runOutage(kafka: WeakCluster, classPath: string, outage: Outage): Promise<boolean> {
+async function runOutage(kafka: MisconfiguredKafkaCluster, classPath: string, outage: Outage): Promise<boolean> {
   const { without, killed, downBefore } = outage;
   await kafka.kill(downBefore);
   await kafka.waitUntilFenced(downBefore);
@@ -112,10 +112,10 @@ async function main(jars: string, chosen: readonly Outage[]): Promise<boolean> {
     process.exit(130);
   };
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, exitOnSignal);
-  let kafka: WeakCluster | null = null;
+  let kafka: MisconfiguredKafkaCluster | null = null;
   try {
     await runCommand('javac', ['-cp', `${jars}/*`, '-d', directory, source]);
-    kafka = await WeakCluster.start(jars, directory);
+    kafka = await MisconfiguredKafkaCluster.start(jars, directory);
     const baseline = await observeKafka(classPath, kafka.bootstrap, []);
     if (!isDeepStrictEqual(baseline, { offline: [], writesRefused: [], groupsStopped: [], quorumLost: false })) {
       throw new Error(`the clients fail although no broker is down: ${JSON.stringify(baseline)}`);

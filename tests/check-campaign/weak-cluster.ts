@@ -60,7 +60,7 @@ export const groups = [
 const host = '127.0.0.1';
 const readyTimeoutMs = 300_000;
 
-export class WeakCluster {
+export class MisconfiguredKafkaCluster {
   readonly bootstrap: string;
   readonly #jars: string;
   readonly #directory: string;
@@ -75,8 +75,8 @@ export class WeakCluster {
   }
 
   /** The nodes are killed when this process exits. */
-  static async start(jars: string, directory: string): Promise<WeakCluster> {
-    const cluster = new WeakCluster(jars, directory, await findFreePorts(2 * brokerIds.length));
+  static async start(jars: string, directory: string): Promise<MisconfiguredKafkaCluster> {
+    const cluster = new MisconfiguredKafkaCluster(jars, directory, await findFreePorts(2 * brokerIds.length));
     try {
       await Promise.all(brokerIds.map((id) => cluster.#format(id)));
       await cluster.restore();

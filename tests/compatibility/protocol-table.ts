@@ -17,7 +17,7 @@ export async function renderProtocolTable(clientAddress: string, controllerAddre
     .filter(({ key }) => kafka.client.has(key) || kafka.controller.has(key))
     .map(({ key, name }) => {
       const cells = [onClient.get(key), kafka.client.get(key), onController.get(key), kafka.controller.get(key)];
-      return `| ${key} | ${name} | ${cells.map((cell) => cell ?? '–').join(' | ')} | ${askedBy(name)} |`;
+      return `| ${key} | ${name} | ${cells.map((cell) => cell ?? '–').join(' | ')} | ${formatClientsByVersion(name)} |`;
     });
   return [
     '# Protocol',
@@ -36,7 +36,7 @@ export async function renderProtocolTable(clientAddress: string, controllerAddre
 }
 
 /** Lists the clients that used each version of an API, for example `7 kafkajs; 13 java, java-848`. */
-function askedBy(apiName: string): string {
+function formatClientsByVersion(apiName: string): string {
   const clientsByVersion = new Map<number, string[]>();
   for (const [client, versions] of Object.entries(readRequestedVersions())) {
     const [name = ''] = client.split(' ');

@@ -75,13 +75,13 @@ async function main(): Promise<number> {
   const product: BrokerImplementation = values.kafka === true ? 'Apache Kafka' : 'Highwater';
 
   const earlier = (values.with?.split(',') ?? []).map(readOutcomes);
-  const walked = await walkMatrix(only, setting, product, values.bootstrap ?? null, values.versions);
+  const walked = await runMatrix(only, setting, product, values.bootstrap ?? null, values.versions);
   const rows = lastOfEach([...earlier.flatMap((each) => each.rows), ...walked]);
   const save = (results: readonly ProgramResult[], differences: readonly OutputDifference[] | null = null): void => {
     if (values.json === undefined) return;
     writeFileSync(values.json, `${JSON.stringify({ product, rows, results, differences }, null, 2)}\n`);
   };
-  const answers = async (whose: BrokerImplementation): Promise<readonly ProgramResult[]> => {
+  const runPrograms = async (whose: BrokerImplementation): Promise<readonly ProgramResult[]> => {
     const wanted = thirdPartyPrograms.filter(({ name }) => only.includes(name));
     if (values.bootstrap !== undefined) return [];
     const found: ProgramResult[] = [];
@@ -94,21 +94,21 @@ async function main(): Promise<number> {
         const keep = whose === product ? (own: ProgramResult) => save([...found, own]) : () => {};
         const options = { cases: new RegExp(values.cases ?? ''), log: (line: string) => console.log(line), keep };
         const run = (cluster: BenchmarkCluster) => runProgram(program, cluster, setting, options);
-        found.push(await (values.versions ? noteVersions(program, target.cluster, run) : run(target.cluster)));
+        found.push(await (values.versions ? runRecordingVersions(program, target.cluster, run) : run(target.cluster)));
       } finally {
         await target.stop();
       }
     }
     return found;
   };
-  const results = mergeResults([...earlier.flatMap((each) => each.results), ...(await answers(product))]);
+  const results = mergeResults([...earlier.flatMap((each) => each.results), ...(await runPrograms(product))]);
   let differences: readonly OutputDifference[] | null = null;
   let comparedCases = 0;
   if (values.against !== undefined) {
     console.log('\nThe same against Apache Kafka:');
     const files = values.against === 'kafka' ? [] : values.against.split(',');
     const kafkas =
-      files.length > 0 ? files.flatMap((file) => readOutcomes(file).results) : await answers('Apache Kafka');
+      files.length > 0 ? files.flatMap((file) => readOutcomes(file).results) : await runPrograms('Apache Kafka');
     differences = compareResults(results, mergeResults(kafkas));
     comparedCases = countComparedCases(results, mergeResults(kafkas));
     console.log(`\n${formatDifferenceList(differences)}`);
@@ -121,14 +121,14 @@ async function main(): Promise<number> {
       renderReport({ rows, results, differences, comparedCases, product }),
     );
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
-  return rows.every(isWhole) && results.every(allCasesPassed) && areSame ? 0 : 1;
+  return rows.every(allStepsPassed) && results.every(allCasesPassed) && areSame ? 0 : 1;
 }
 
 /**
  * Runs a program through a proxy to record the API versions that it requests. The program's output then contains the
  * proxy's ports, so it is not comparable with that of other runs.
  */
-async function noteVersions(
+async function runRecordingVersions(
   program: ThirdPartyProgram,
   cluster: BenchmarkCluster,
   run: (cluster: BenchmarkCluster) => Promise<ProgramResult>,
@@ -152,7 +152,7 @@ type SavedOutcomes = { readonly rows: readonly ClientMatrixRow[]; readonly resul
 
 const readOutcomes = (file: string): SavedOutcomes => JSON.parse(readFileSync(file, 'utf8')) as SavedOutcomes;
 
-async function walkMatrix(
+async function runMatrix(
   only: readonly string[],
   setting: InstallOptions,
   product: BrokerImplementation,
@@ -216,7 +216,7 @@ async function rowOf(
   }
 }
 
-const isWhole = (row: ClientMatrixRow): boolean =>
+const allStepsPassed = (row: ClientMatrixRow): boolean =>
   'outcomes' in row && Object.values(row.outcomes).every(({ is }) => is === 'ok' || is === 'without');
 
 function complaints(row: ClientMatrixRow): string[] {

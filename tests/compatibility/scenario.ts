@@ -93,7 +93,7 @@ class Journey {
   readonly topic: string;
   readonly #group: string;
   readonly #program: ClientCommand;
-  readonly #around: ClientMatrixContext;
+  readonly #context: ClientMatrixContext;
   readonly #members: GroupMemberProcess[] = [];
   /** The codec that each record number was written with. */
   readonly #written = new Map<number, Codec>();
@@ -104,11 +104,11 @@ class Journey {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;
-    this.#around = around;
+    this.#context = around;
   }
 
   async create(): Promise<void> {
-    const { programBootstrap, observer } = this.#around;
+    const { programBootstrap, observer } = this.#context;
     await runClientSubcommand(this.#program, ['create', programBootstrap, this.topic, String(partitionCount), '3']);
     const view = await observer.untilInSync(this.topic, 20_000);
     this.#partitions = view.partitions.length;
@@ -122,7 +122,7 @@ class Journey {
     this.#nextNumber += recordsPerProduce;
     const args = [
       'produce',
-      this.#around.programBootstrap,
+      this.#context.programBootstrap,
       this.topic,
       codec,
       String(first),
@@ -162,8 +162,8 @@ class Journey {
 
   /** Waits until the group's committed offsets, read with kafkajs, equal the partitions' end offsets. */
   async untilCommitted(): Promise<void> {
-    const ends = await this.#around.observer.endOffsets(this.topic);
-    const kafka = new Kafka({ brokers: this.#around.bootstrap.split(','), logLevel: logLevel.NOTHING });
+    const ends = await this.#context.observer.endOffsets(this.topic);
+    const kafka = new Kafka({ brokers: this.#context.bootstrap.split(','), logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
     let committed = '';
@@ -172,8 +172,8 @@ class Journey {
       await this.#until(
         () => `offsets ${expected.join(' ')} to be committed, now ${committed}`,
         async () => {
-          const [answer] = await admin.fetchOffsets({ groupId: this.#group, topics: [this.topic] });
-          const offsets = (answer?.partitions ?? []).map(({ partition, offset }) => ({ partition, offset }));
+          const [response] = await admin.fetchOffsets({ groupId: this.#group, topics: [this.topic] });
+          const offsets = (response?.partitions ?? []).map(({ partition, offset }) => ({ partition, offset }));
           offsets.sort((a, b) => a.partition - b.partition);
           committed = offsets.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
           return committed === expected.join(' ');
@@ -199,7 +199,7 @@ class Journey {
   }
 
   async delete(): Promise<void> {
-    const { programBootstrap, observer } = this.#around;
+    const { programBootstrap, observer } = this.#context;
     await runClientSubcommand(this.#program, ['delete', programBootstrap, this.topic]);
     await pollUntil(`${this.topic} to be gone`, 20_000, async () =>
       (await observer.topic(this.topic)) === null ? true : null,
@@ -211,7 +211,7 @@ class Journey {
   }
 
   #start(): GroupMemberProcess {
-    const member = new GroupMemberProcess(this.#program, this.#around.programBootstrap, this.topic, this.#group);
+    const member = new GroupMemberProcess(this.#program, this.#context.programBootstrap, this.topic, this.#group);
     this.#members.push(member);
     return member;
   }

@@ -13,20 +13,24 @@ import type { Api } from '../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 import type { RequestedVersions } from './asked-versions.ts';
 
-type Asked = { readonly api: Api; readonly version: number };
+type PendingRequest = { readonly api: Api; readonly version: number };
 
-const naming: ReadonlySet<number> = new Set([metadataApi.key, findCoordinatorApi.key, describeClusterApi.key]);
+const apisWithBrokerAddresses: ReadonlySet<number> = new Set([
+  metadataApi.key,
+  findCoordinatorApi.key,
+  describeClusterApi.key,
+]);
 const frameBytesMax = 0x7fffffff;
 
 export class VersionRecordingProxy {
   readonly #servers: readonly Server[];
   /** Maps each broker's port to the port of the proxy that forwards to that broker. */
   readonly #portFor = new Map<number, number>();
-  readonly #asked = new Map<string, Set<number>>();
+  readonly #versionsByApi = new Map<string, Set<number>>();
   readonly #sockets = new Set<Socket>();
 
   private constructor(nodes: readonly NodeAddress[]) {
-    this.#servers = nodes.map((node) => createServer((client) => this.#join(client, node)));
+    this.#servers = nodes.map((node) => createServer((client) => this.#forward(client, node)));
   }
 
   static async before(nodes: readonly NodeAddress[]): Promise<VersionRecordingProxy> {
@@ -44,8 +48,8 @@ export class VersionRecordingProxy {
 
   /** Returns the API versions requested since the previous call. */
   take(): RequestedVersions {
-    const rows = [...this.#asked].sort(([a], [b]) => a.localeCompare(b));
-    this.#asked.clear();
+    const rows = [...this.#versionsByApi].sort(([a], [b]) => a.localeCompare(b));
+    this.#versionsByApi.clear();
     return Object.fromEntries(rows.map(([name, versions]) => [name, [...versions].sort((a, b) => a - b)]));
   }
 
@@ -54,9 +58,9 @@ export class VersionRecordingProxy {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  #join(client: Socket, { host, port }: NodeAddress): void {
+  #forward(client: Socket, { host, port }: NodeAddress): void {
     const broker = connect(port, host);
-    const waiting = new Map<number, Asked>();
+    const waiting = new Map<number, PendingRequest>();
     const requests = new FrameSplitter({ frameBytesMax });
     const responses = new FrameSplitter({ frameBytesMax });
     for (const [socket, other] of [[client, broker] as const, [broker, client] as const]) {
@@ -72,21 +76,21 @@ export class VersionRecordingProxy {
       broker.write(chunk);
     });
     broker.on('data', (chunk: Buffer) => {
-      responses.push(chunk, (frame) => client.write(this.#renamed(frame, waiting)));
+      responses.push(chunk, (frame) => client.write(this.#rewriteResponse(frame, waiting)));
     });
   }
 
-  #note(frame: Buffer, waiting: Map<number, Asked>): void {
+  #note(frame: Buffer, waiting: Map<number, PendingRequest>): void {
     const api = findApi(frame.readInt16BE(0));
     const version = frame.readInt16BE(2);
     if (api === null) return;
-    const versions = this.#asked.get(api.name) ?? new Set();
-    this.#asked.set(api.name, versions.add(version));
-    if (naming.has(api.key)) waiting.set(frame.readInt32BE(4), { api, version });
+    const versions = this.#versionsByApi.get(api.name) ?? new Set();
+    this.#versionsByApi.set(api.name, versions.add(version));
+    if (apisWithBrokerAddresses.has(api.key)) waiting.set(frame.readInt32BE(4), { api, version });
   }
 
   /** Returns the response frame with its length prefix and with broker ports replaced. */
-  #renamed(frame: Buffer, waiting: Map<number, Asked>): Buffer {
+  #rewriteResponse(frame: Buffer, waiting: Map<number, PendingRequest>): Buffer {
     const correlationId = peekCorrelationId(frame);
     const asked = waiting.get(correlationId);
     if (asked === undefined) {
@@ -98,18 +102,18 @@ export class VersionRecordingProxy {
     const { api, version } = asked;
     const reader = new WireReader(frame);
     readResponseHeader(reader, api, version);
-    const answer = this.#exchanged(api.response.decode(reader, version));
-    return Buffer.concat(encodeResponse(api, version, correlationId, answer as object).chunks);
+    const body = this.#replacePorts(api.response.decode(reader, version));
+    return Buffer.concat(encodeResponse(api, version, correlationId, body as object).chunks);
   }
 
   /** Recursively replaces every `port` field that holds a broker's port with the matching proxy port. */
-  #exchanged(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((each) => this.#exchanged(each));
+  #replacePorts(value: unknown): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.#replacePorts(each));
     if (typeof value !== 'object' || value === null || value instanceof Buffer) return value;
     return Object.fromEntries(
       Object.entries(value).map(([name, each]) => {
         const own = name === 'port' ? this.#portFor.get(Number(each)) : undefined;
-        return [name, own ?? this.#exchanged(each)];
+        return [name, own ?? this.#replacePorts(each)];
       }),
     );
   }

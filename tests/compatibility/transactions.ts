@@ -32,12 +32,15 @@ export async function checkTransactions(
   try {
     const id = `id-of-${topic}`;
     const lines = (await runClientSubcommand(program, ['transact', programBootstrap, topic, id])).split('\n');
-    const said = lines.filter((line) => line.startsWith('committed ')).map((line) => line.slice('committed '.length));
-    if (said.length !== committedCount) throw new Error(`${said.length} records committed, not ${committedCount}`);
+    const reported = lines
+      .filter((line) => line.startsWith('committed '))
+      .map((line) => line.slice('committed '.length));
+    if (reported.length !== committedCount)
+      throw new Error(`${reported.length} records committed, not ${committedCount}`);
     if (!lines.includes('fenced')) throw new Error(`the older producer was not fenced: ${lines.at(-2)}`);
-    const committed = await read(kafka, topic, false, said.length);
-    const all = await read(kafka, topic, true, said.length + abortedTransactions.length * 10);
-    expectSame(committed, said);
+    const committed = await read(kafka, topic, false, reported.length);
+    const all = await read(kafka, topic, true, reported.length + abortedTransactions.length * 10);
+    expectSame(committed, reported);
     const aborted = all.filter((value) => abortedTransactions.includes(value.split('-')[0] ?? ''));
     if (aborted.length !== abortedTransactions.length * 10)
       throw new Error(`${aborted.length} aborted records in the log`);
@@ -57,8 +60,8 @@ async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promi
   let found = '';
   try {
     await pollUntil('', patienceMs, async () => {
-      const [answer] = await admin.fetchOffsets({ groupId, topics: [topic] });
-      const partitions = (answer?.partitions ?? []).toSorted((a, b) => a.partition - b.partition);
+      const [response] = await admin.fetchOffsets({ groupId, topics: [topic] });
+      const partitions = (response?.partitions ?? []).toSorted((a, b) => a.partition - b.partition);
       found = partitions.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
       return found === committedOffsets ? true : null;
     });
@@ -69,10 +72,10 @@ async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promi
   }
 }
 
-function expectSame(found: readonly string[], said: readonly string[]): void {
-  const extra = found.filter((value) => !said.includes(value));
-  const missing = said.filter((value) => !found.includes(value));
-  if (found.length === said.length && extra.length === 0 && missing.length === 0) return;
+function expectSame(found: readonly string[], reported: readonly string[]): void {
+  const extra = found.filter((value) => !reported.includes(value));
+  const missing = reported.filter((value) => !found.includes(value));
+  if (found.length === reported.length && extra.length === 0 && missing.length === 0) return;
   throw new Error(
     `${found.length} records are seen as committed; not committed: ${extra.join()}; missing: ${missing.join()}`,
   );

@@ -13,7 +13,7 @@ const startTimeoutMs = 300_000;
  * Fetches Kafka Connect and its file connectors, compiles the test connector TableSource.java, and returns the class
  * path.
  */
-export async function prepareClassPath(cache: string): Promise<string> {
+export async function prepareConnectClassPath(cache: string): Promise<string> {
   await requireJava();
   const directory = join(cache, `connect-${pinnedVersions.java}`);
   const [jars, classes] = [join(directory, 'jars'), join(directory, 'classes')];

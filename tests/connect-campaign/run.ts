@@ -11,7 +11,7 @@ import { chromium, type Page } from '@playwright/test';
 import { ConnectorsPage } from '../e2e/pages/connectors-page.ts';
 import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { ConnectWorker, prepareClassPath } from './connect-worker.ts';
+import { ConnectWorker, prepareConnectClassPath } from './connect-worker.ts';
 import { connectCampaignSteps, type ConnectCampaignContext } from './steps.ts';
 
 const { values } = parseArgs({
@@ -35,7 +35,7 @@ async function saveScreenshots(page: Page, name: string): Promise<void> {
   }
 }
 
-const classPath = await prepareClassPath(values.cache);
+const classPath = await prepareConnectClassPath(values.cache);
 const directory = mkdtempSync(join(tmpdir(), 'highwater-connect-'));
 const cleanUps: (() => unknown)[] = [() => rmSync(directory, { recursive: true })];
 try {

@@ -49,7 +49,7 @@ function brokerPids(): number[] {
 }
 
 /** Makes every later message box respond as if the user had clicked the button with this index. */
-async function answerQuestionsWith(response: number): Promise<void> {
+async function stubMessageBoxResponse(response: number): Promise<void> {
   await app.evaluate(({ dialog }, button) => {
     dialog.showMessageBox = () => Promise.resolve({ response: button, checkboxChecked: false });
   }, response);
@@ -190,19 +190,19 @@ test('the quit dialog can cancel, keep the app in the tray, or stop the brokers 
   const pids = brokerPids();
   expect(pids).toHaveLength(3);
 
-  await answerQuestionsWith(2);
+  await stubMessageBoxResponse(2);
   await quit();
   await expect(new ClusterPage(page).header()).toContainText('Ready');
   expect(await windows()).toBe(1);
 
-  await answerQuestionsWith(1);
+  await stubMessageBoxResponse(1);
   await quit();
   await expect.poll(windows).toBe(0);
   expect(pids.every(isAlive)).toBe(true);
   await app.evaluate(({ app: electronApp }) => electronApp.emit('activate') && null);
   await expect.poll(windows).toBe(1);
 
-  await answerQuestionsWith(0);
+  await stubMessageBoxResponse(0);
   await quit();
   expect(await app.exited).toBe(0);
   expect(pids.some(isAlive)).toBe(false);

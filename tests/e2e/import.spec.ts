@@ -8,7 +8,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { gzipSync } from 'node:zlib';
 import { expect, test as base } from '@playwright/test';
-import { avroFile, avroValues } from '../../main/serde/import/avro-container.test-kit.ts';
+import { buildAvroFile, encodeAvroValues } from '../../main/serde/import/avro-container.test-kit.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -20,8 +20,8 @@ const test = base.extend<{ cluster: TestCluster }>({
   },
 });
 
-const linesAsked = process.env['IMPORT_LINES'];
-const lines = Number(linesAsked ?? 20_000);
+const requestedLines = process.env['IMPORT_LINES'];
+const lines = Number(requestedLines ?? 20_000);
 const note = 'x'.repeat(Math.max(0, Number(process.env['IMPORT_LINE_BYTES'] ?? 0) - 110));
 
 test('imports every record of a large file exactly once when the import is stopped and continued @extended', async ({
@@ -40,7 +40,7 @@ test('imports every record of a large file exactly once when the import is stopp
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/imported`);
   await page.getByRole('button', { name: 'Import', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into imported' });
-  const isMeasured = linesAsked !== undefined;
+  const isMeasured = requestedLines !== undefined;
   if (isMeasured) await browser.startTracing(page, { categories: ['toplevel'] });
   const beginMs = performance.now();
   await dialog.getByLabel('File of records').setInputFiles(file);
@@ -94,13 +94,13 @@ function longestTask(trace: Buffer): { readonly cpuMs: number; readonly ms: numb
     traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain').map(threadOf),
   );
   const ofPages = traceEvents.filter((event) => pages.has(threadOf(event)));
-  const asked = ofPages.filter(
+  const devToolsEvents = ofPages.filter(
     ({ args }) => args.chrome_mojo_event_info?.mojo_interface_tag === 'blink.mojom.DevToolsSession',
   );
   const longest = { cpuMs: 0, ms: 0 };
   for (const { ts, dur = 0, tdur = 0 } of ofPages) {
     if (dur / 1000 <= longest.ms && tdur / 1000 <= longest.cpuMs) continue;
-    if (asked.some((question) => ts <= question.ts && question.ts <= ts + dur)) continue;
+    if (devToolsEvents.some((question) => ts <= question.ts && question.ts <= ts + dur)) continue;
     longest.cpuMs = Math.max(longest.cpuMs, tdur / 1000);
     longest.ms = Math.max(longest.ms, dur / 1000);
   }
@@ -131,7 +131,7 @@ test('imports a gzipped Avro file, and rejects a Parquet file and a truncated fi
   await expect(dialog.getByRole('alert')).toContainText('This file is a Parquet file');
   await expect(dialog.getByRole('button', { name: 'Import', exact: true })).toBeDisabled();
 
-  const avro = gzipSync(avroFile('string', 'deflate', [{ count: 3, bytes: avroValues('a', 'b', 'c') }]));
+  const avro = gzipSync(buildAvroFile('string', 'deflate', [{ count: 3, bytes: encodeAvroValues('a', 'b', 'c') }]));
   await choose('cut.avro.gz', avro.subarray(0, -10));
   await expect(dialog.getByRole('alert')).toContainText('This gzip file is damaged');
   await choose('orders.avro.gz', avro);

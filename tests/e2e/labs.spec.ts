@@ -22,9 +22,9 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   await page.keyboard.press('g');
   await page.keyboard.press('l');
   const now = page.getByRole('region', { name: 'Current setup' });
-  const cured = page.getByRole('region', { name: 'With the fix' });
+  const fixedSetup = page.getByRole('region', { name: 'With the fix' });
   await expect(now).toContainText('falls behind by');
-  await expect(cured).toContainText('keep their order by composite key only');
+  await expect(fixedSetup).toContainText('keep their order by composite key only');
 
   // The partition that the lab computes for a key must be the one that kafkajs chooses.
   await page.getByLabel('Type a key').fill('customer-é');
@@ -39,12 +39,12 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
 
   // Try another fix: keep the plain keys and double the partition count. The preview must warn that keys move to other
   // partitions.
-  await cured.getByLabel('Key of a record').selectOption('plain key');
-  await cured.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
-  await expect(cured).toContainText('keys move');
-  await expect(cured.getByRole('list', { name: 'Partitions' }).getByRole('listitem')).toHaveCount(24);
-  await cured.getByRole('spinbutton', { name: 'Partitions' }).fill('12');
-  await cured.getByLabel('Key of a record').selectOption('hot keys split');
+  await fixedSetup.getByLabel('Key of a record').selectOption('plain key');
+  await fixedSetup.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
+  await expect(fixedSetup).toContainText('keys move');
+  await expect(fixedSetup.getByRole('list', { name: 'Partitions' }).getByRole('listitem')).toHaveCount(24);
+  await fixedSetup.getByRole('spinbutton', { name: 'Partitions' }).fill('12');
+  await fixedSetup.getByLabel('Key of a record').selectOption('hot keys split');
   await expectAccessible(page, 'computed');
 
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();

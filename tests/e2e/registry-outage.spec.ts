@@ -94,10 +94,10 @@ test('reports decoding and encoding failures during a schema registry outage, an
 
   await door.close();
   await page.goto(`${ui}#/@shop/messages/orders`);
-  const said = page.getByText('1 record could not be decoded. Value: schema 1 could not be loaded');
-  await expect(said).toBeVisible();
+  const decodeError = page.getByText('1 record could not be decoded. Value: schema 1 could not be loaded');
+  await expect(decodeError).toBeVisible();
   await door.open();
-  await expect(said).toBeHidden();
+  await expect(decodeError).toBeHidden();
   await expect(page.getByRole('row', { name: '{"city":"Oslo"}' })).toBeVisible();
 
   await door.close();

@@ -31,7 +31,7 @@ const goodNode = 50;
 const hostileNode = 60;
 const hostileRounds = 25;
 const framesPerRound = 8;
-const answerMsMax = 10_000;
+const responseTimeoutMs = 10_000;
 const goodTopic = 'good';
 
 /** APIs that are not fuzzed. A valid request to one of them could legitimately disrupt the well-behaved client. */
@@ -85,7 +85,7 @@ class HostileSession {
   readonly #good: NodeConnections;
   readonly #open: Connection[] = [];
   readonly #acknowledged: string[] = [];
-  readonly #troubles: string[] = [];
+  readonly #problems: string[] = [];
   readonly #lastFrames: string[] = [];
   #goodTopicId = '';
   readonly #frames: RequestFrames;
@@ -100,7 +100,7 @@ class HostileSession {
       seed: random.below(1e9),
       onFailure: (failure) => {
         if (failure.nodeId === brokerId) this.#brokers.ended(failure);
-        else this.#troubles.push(`node ${failure.nodeId}: ${String(failure.error)}`);
+        else this.#problems.push(`node ${failure.nodeId}: ${String(failure.error)}`);
       },
     });
     this.#brokers = new SimulatedBrokers({
@@ -112,10 +112,10 @@ class HostileSession {
       onRegistered: () => undefined,
       onStart: () => undefined,
       note: (_, text) => {
-        if (text.startsWith('handler-failed')) this.#troubles.push(text);
+        if (text.startsWith('handler-failed')) this.#problems.push(text);
       },
       onBrokenBroker: (_, error) => {
-        this.#troubles.push(
+        this.#problems.push(
           `the broker died: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
         );
       },
@@ -139,8 +139,8 @@ class HostileSession {
     for (let round = 0; round < hostileRounds; round++) {
       await this.#attack();
       await this.#checkNormalClient(round);
-      if (this.#troubles.length > 0) {
-        throw new FuzzFinding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
+      if (this.#problems.length > 0) {
+        throw new FuzzFinding(`${this.#problems.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
       }
     }
     if (this.answers < this.#sent / 4) throw new FuzzFinding(`${this.#sent} frames got ${this.answers} answers`);
@@ -148,7 +148,10 @@ class HostileSession {
   }
 
   #ask<Q, P>(api: Api<Q, P>, request: Parameters<typeof encodeRequest<Q, P>>[3]): Promise<P> {
-    return this.#world.settle(this.#good.send(brokerId, api, request, { timeoutMs: answerMsMax }), answerMsMax + 1000);
+    return this.#world.settle(
+      this.#good.send(brokerId, api, request, { timeoutMs: responseTimeoutMs }),
+      responseTimeoutMs + 1000,
+    );
   }
 
   /** Sends a round of frames over several connections, then gives the broker time to process them. */
@@ -159,12 +162,12 @@ class HostileSession {
       // The controller listener gets only random bytes, because valid quorum requests could legitimately depose the
       // leader.
       const isController = kind === 0;
-      const isWhole = kind > 2;
-      const connection = isWhole ? await this.#whole() : await this.#connect(isController);
-      const bytes = isWhole ? this.#frames.next(this.vocabulary) : this.#corruptedFrame(isController);
+      const isWellFormed = kind > 2;
+      const connection = isWellFormed ? await this.#wellFormedConnection() : await this.#connect(isController);
+      const bytes = isWellFormed ? this.#frames.next(this.vocabulary) : this.#corruptedFrame(isController);
       this.#lastFrames.push(`${isController ? 'controller ' : ''}${bytes.toString('hex').slice(0, 600)}`);
       this.#sent++;
-      const cut = isWhole ? bytes.length : this.#random.below(bytes.length + 1);
+      const cut = isWellFormed ? bytes.length : this.#random.below(bytes.length + 1);
       this.#world.runtimeFor(hostileNode).clock.soon(() => {
         connection.write([bytes.subarray(0, cut)]);
         if (cut === bytes.length) return;
@@ -179,7 +182,7 @@ class HostileSession {
    * Returns a connection that is reserved for well-formed requests. It sometimes opens a new one, because long polls
    * block the existing connections.
    */
-  async #whole(): Promise<Connection> {
+  async #wellFormedConnection(): Promise<Connection> {
     const known = this.#open[this.#random.below(30)];
     if (known !== undefined) return known;
     const made = await this.#connect(false);
@@ -261,7 +264,7 @@ class HostileSession {
   }
 
   #disturbed(text: string): FuzzFinding {
-    return new FuzzFinding(`${text}; ${this.#troubles.join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
+    return new FuzzFinding(`${text}; ${this.#problems.join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
   }
 }
 

@@ -48,14 +48,19 @@ const growingLists: readonly List[] = apis
   .flatMap((api) => listsOf(api, api.request.fields));
 
 /** Builds a request whose list at `path` has `count` elements. Each enclosing list on that path gets one element. */
-function filled(fields: Fields, version: number, path: readonly string[], count: number): Record<string, unknown> {
+function buildRequestWithList(
+  fields: Fields,
+  version: number,
+  path: readonly string[],
+  count: number,
+): Record<string, unknown> {
   const values: Record<string, unknown> = { ...structDefaults(fields) };
   for (const [name, field] of Object.entries(fields)) if (!isThere(field, version)) values[name] = field.default;
   const [next, ...rest] = path;
   const element = next === undefined ? null : (fields[next]?.element ?? null);
   if (next === undefined || element === null) return values;
   if (rest.length > 0 && typeof element === 'object') {
-    values[next] = [filled(element, version, rest, count)];
+    values[next] = [buildRequestWithList(element, version, rest, count)];
     return values;
   }
   values[next] = Array.from({ length: count }, (_, index) =>
@@ -79,7 +84,7 @@ function numberedStruct(fields: Fields, version: number, index: number): Record<
   return values;
 }
 
-class LoneBroker {
+class SingleBroker {
   readonly #world = new SimulatedWorld({ seed: 1, onFailure: ({ error }) => this.#troubles.push(String(error)) });
   readonly #troubles: string[] = [];
 
@@ -102,7 +107,7 @@ class LoneBroker {
   /** Sends the request and returns the CPU time until its response, in milliseconds. */
   async cost({ api, path }: List, count: number): Promise<number> {
     const version = latestStableVersion(api);
-    const body = filled(api.request.fields, version, path, count);
+    const body = buildRequestWithList(api.request.fields, version, path, count);
     const { chunks } = encodeRequest(api, version, { correlationId: 1, clientId: 'growing' }, body as never);
     const { network } = this.#world.runtimeFor(clientNode);
     const to = { host: `node-${brokerId}`, port: clientPortOf(brokerId), timeoutMs: 5000 };
@@ -127,7 +132,7 @@ class LoneBroker {
  * Doubles the list's length repeatedly, and throws a FuzzFinding if a doubling multiplies the CPU time by more than
  * `growthMax`. Returns the number of requests sent.
  */
-async function judge(broker: LoneBroker, list: List): Promise<number> {
+async function checkListScaling(broker: SingleBroker, list: List): Promise<number> {
   let asked = 0;
   let before = Infinity;
   for (let count = firstCount; count <= countMax; count *= 2) {
@@ -153,9 +158,9 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
 export const requestSizeScalingFuzzTarget: FuzzTarget = {
   name: 'cost:doubled-lists',
   run: async (random: Random) => {
-    const broker = new LoneBroker();
+    const broker = new SingleBroker();
     await broker.start();
     const list = growingLists[random.below(growingLists.length)];
-    return list === undefined ? 0 : judge(broker, list);
+    return list === undefined ? 0 : checkListScaling(broker, list);
   },
 };

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { avroFile, avroValues } from '../../main/serde/import/avro-container.test-kit.ts';
+import { buildAvroFile, encodeAvroValues } from '../../main/serde/import/avro-container.test-kit.ts';
 import { readBatches, scanFile, type ScanResult } from '../../main/serde/import/import-job.ts';
 import { UnreadableFile } from '../../main/serde/import/unreadable-file.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -23,12 +23,12 @@ function corruptedAvro(random: Random): Buffer {
     { name: 'at', type: { type: 'long', logicalType: 'timestamp-millis' } },
     { name: 'tags', type: { type: 'map', values: { type: 'array', items: 'string' } } },
   ];
-  const record = Buffer.from(avroValues(1, 'k', 1_767_225_600_000, 1, 'colors', 2, 'red', 'blue', 0, 0));
+  const record = Buffer.from(encodeAvroValues(1, 'k', 1_767_225_600_000, 1, 'colors', 2, 'red', 'blue', 0, 0));
   // In half of the cases, corrupt a record before it is compressed. That corruption passes the codec's checks and
   // reaches the Avro decoder.
   const isInside = random.below(2) === 0;
   const blocks = [record, isInside ? mutateBytes(record, random) : record].map((bytes) => ({ count: 1, bytes }));
-  const file = avroFile(
+  const file = buildAvroFile(
     { type: 'record', name: 'R', fields },
     pickRandom(random, ['null', 'deflate', 'snappy']),
     blocks,

@@ -26,7 +26,7 @@ const topicIds: Readonly<Record<string, string>> = {
   transactional: 'GOTMrur6GjUcg58XWgCh-C',
 };
 /** A batch's checksum covers everything from this byte position (the attributes field) to the end. */
-const protectedFrom = 21;
+const checksumStart = 21;
 
 const common = {
   'segment.index.bytes': '4096',
@@ -111,7 +111,7 @@ type Written = {
 };
 
 function bodyOf(bytes: Buffer): string {
-  return bytes.subarray(protectedFrom).toString('latin1');
+  return bytes.subarray(checksumStart).toString('latin1');
 }
 
 /** Visits every batch from the log start offset in order, using reads of `maxBytes`. */
@@ -266,7 +266,7 @@ function use(log: PartitionLog, random: Random, nowMs: number): void {
   });
 }
 
-function refusal(error: unknown): void {
+function rethrowUnlessNamesPath(error: unknown): void {
   if (error instanceof LogDirectoryError && !isProgrammingError(error.cause) && error.message.includes(root)) return;
   if (error instanceof LogDirectoryError && error.cause === undefined && error.message.includes(root)) return;
   throw error;
@@ -321,7 +321,7 @@ function openAndExamine(
   try {
     directory = open(runtime, segmentBytes);
   } catch (error) {
-    return refusal(error);
+    return rethrowUnlessNamesPath(error);
   }
   const nowMs = runtime.clock.wallMs();
   // A broker recreates each log with the topic id from the cluster metadata. Do the same here, which repairs a

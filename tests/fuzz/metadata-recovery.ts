@@ -14,7 +14,7 @@ const waitMs = 20_000;
 
 /** The committed records by offset. */
 type Committed = ReadonlyMap<number, string>;
-type Made = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
+type RecordedQuorum = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
 
 function snapshot({ node, listener }: RaftGroupMember): void {
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
@@ -24,7 +24,7 @@ function snapshot({ node, listener }: RaftGroupMember): void {
  * Runs a single-voter quorum through appends, snapshots and restarts, and returns its final files and committed
  * records.
  */
-async function make(random: Random, config: Readonly<Record<string, number>>): Promise<Made> {
+async function runQuorum(random: Random, config: Readonly<Record<string, number>>): Promise<RecordedQuorum> {
   const group = new RaftGroup({ seed: random.below(1e9), voterCount: 1, config });
   group.startAll();
   for (let step = 5 + random.below(30); step > 0; step--) {
@@ -53,12 +53,12 @@ async function make(random: Random, config: Readonly<Record<string, number>>): P
   };
 }
 
-function put(disk: Disk, files: Made['files']): void {
+function put(disk: Disk, files: RecordedQuorum['files']): void {
   disk.makeDirectory(`${root}/__cluster_metadata-0`);
   for (const [path, bytes] of files) overwriteFile(disk, path, bytes);
 }
 
-function refusal(error: unknown): void {
+function rethrowUnlessNamesPath(error: unknown): void {
   const isTyped = error instanceof LogDirectoryError || error instanceof LogError || error instanceof RecordsError;
   const isOwn = isTyped || (error instanceof Error && !isProgrammingError(error));
   if (isOwn && error.message.includes(root)) return;
@@ -70,7 +70,7 @@ async function runOnce(random: Random): Promise<number> {
     segmentBytes: pickRandom(random, [600, 1500, 8000]),
     retentionBytes: pickRandom(random, [400, 2000, -1]),
   };
-  const { files, committed } = await make(random, config);
+  const { files, committed } = await runQuorum(random, config);
   let corruption: FileCorruption | null = null;
   const errors: unknown[] = [];
   const group = new RaftGroup({
@@ -98,13 +98,13 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
   try {
     group.startAll();
   } catch (error) {
-    return refusal(error);
+    return rethrowUnlessNamesPath(error);
   }
   const { node, listener } = group.member(nodeId);
   const isReady = (): boolean => node.isLeader && listener.leader?.leaderId === nodeId;
   await group.world.runUntil(() => errors.length > 0 || isReady(), waitMs);
   const [error] = errors;
-  if (error !== undefined) return refusal(error);
+  if (error !== undefined) return rethrowUnlessNamesPath(error);
   const end = listener.nextOffset;
   for (const [offset, record] of listener.records) {
     if (committed.get(offset) === record) continue;

@@ -51,7 +51,7 @@ function checkParser(what: string, text: string, isRefusal: (error: unknown) => 
 }
 
 /** Joins random words, repeating some of them many times, and sometimes corrupts the result. */
-function sentence(random: Random, words: readonly string[], separator: string): string {
+function randomText(random: Random, words: readonly string[], separator: string): string {
   const chosen = Array.from({ length: 1 + random.below(12) }, () => {
     const word = pickRandom(random, words);
     return random.below(12) === 0 ? word.repeat(1 + random.below(3000)) : word;
@@ -96,7 +96,7 @@ const drillFiles: FuzzTarget = {
       const text =
         random.below(2) === 0
           ? mutateBytes(Buffer.from(drillText), random).toString('utf8')
-          : sentence(random, drillWords, '\n');
+          : randomText(random, drillWords, '\n');
       checkParser(
         'drill file',
         text,
@@ -160,7 +160,7 @@ const filters: FuzzTarget = {
   name: 'text:filters',
   run: (random) => {
     for (let count = 0; count < inputsPerSeed; count++) {
-      const text = sentence(random, filterWords, ' ');
+      const text = randomText(random, filterWords, ' ');
       const isRefusal = (error: unknown): boolean => error instanceof FilterError;
       checkParser('filter', text, isRefusal, () => {
         const filter = compileFilter(text);
@@ -208,7 +208,7 @@ const regexes: FuzzTarget = {
   name: 'text:topic-regexes',
   run: (random) => {
     for (let count = 0; count < inputsPerSeed; count++) {
-      const text = sentence(random, regexWords, '');
+      const text = randomText(random, regexWords, '');
       checkParser(
         'regular expression',
         text,
@@ -250,7 +250,7 @@ const configValues: FuzzTarget = {
     const tables = [brokerConfigs, topicConfigs, groupConfigs, clientMetricsConfigs];
     const definitions = [...pickRandom(random, tables).values()];
     for (const definition of definitions) {
-      const text = sentence(random, configWords, pickRandom(random, ['', ',']));
+      const text = randomText(random, configWords, pickRandom(random, ['', ',']));
       checkParser(
         definition.name,
         text,
@@ -283,7 +283,7 @@ const links: FuzzTarget = {
       ':80',
     ];
     for (let count = 0; count < inputsPerSeed; count++) {
-      const text = `${random.below(3) === 0 ? '' : 'highwater://cluster/'}${sentence(random, words, '')}`;
+      const text = `${random.below(3) === 0 ? '' : 'highwater://cluster/'}${randomText(random, words, '')}`;
       checkParser(
         'link',
         text,

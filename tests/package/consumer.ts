@@ -105,7 +105,7 @@ function readLockFile(directory: string): LockFile {
   return JSON.parse(readFileSync(join(directory, 'package-lock.json'), 'utf8')) as LockFile;
 }
 
-export const drillArguments = ['drill', 'run', 'leader-crash', '--json'];
+export const leaderCrashDrillArguments = ['drill', 'run', 'leader-crash', '--json'];
 
 /** Extracts the verdict's summary from the output of `highwater drill run --json`. Throws if the drill did not pass. */
 export function extractDrillSummary(output: string): string {

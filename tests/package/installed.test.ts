@@ -10,7 +10,7 @@ import {
   checkoutRoot,
   checkTypes,
   createProject,
-  drillArguments,
+  leaderCrashDrillArguments,
   extractDrillSummary,
   installPackage,
   moduleResolutions,
@@ -48,9 +48,9 @@ test('the package includes the built UI, LICENSE, NOTICE and the licenses of bun
 });
 
 test('the installed CLI runs the leader-crash drill, which passes', async () => {
-  expect(extractDrillSummary(await runCommand(project, 'npx', ['--no', 'highwater', ...drillArguments]))).toMatch(
-    /lost/,
-  );
+  expect(
+    extractDrillSummary(await runCommand(project, 'npx', ['--no', 'highwater', ...leaderCrashDrillArguments])),
+  ).toMatch(/lost/);
 });
 
 test('an ES module starts a cluster and produces a record', async () => {

@@ -12,7 +12,7 @@ import {
   checkoutRoot,
   checkTypes,
   createProject,
-  drillArguments,
+  leaderCrashDrillArguments,
   extractDrillSummary,
   buildCommandEnvironment,
   installPackage,
@@ -95,7 +95,9 @@ async function useInstalledPackage(project: string, node: string): Promise<void>
       return 'the page is served';
     }),
   );
-  await check(`${on}: highwater drill run`, async () => extractDrillSummary(await highwater(drillArguments)));
+  await check(`${on}: highwater drill run`, async () =>
+    extractDrillSummary(await highwater(leaderCrashDrillArguments)),
+  );
   await check(`${on}: startCluster() by import`, () => runCommand(project, node, ['import.mjs'], node));
   await check(`${on}: startCluster() by require`, () => runCommand(project, node, ['require.cjs'], node));
 }
@@ -112,7 +114,7 @@ async function checkSingleExecutable(clone: string): Promise<string> {
   await runCommand(clone, process.execPath, ['build/releasing/binary.mjs', '--built']);
   const binary = join(clone, 'release', `highwater-${process.platform}-${process.arch}`);
   const env = { PATH: join(folder, 'nothing'), HOME: folder };
-  const output = execFileSync(binary, drillArguments, { env, encoding: 'utf8' });
+  const output = execFileSync(binary, leaderCrashDrillArguments, { env, encoding: 'utf8' });
   const programs = join(folder, '.highwater/program');
   for (const name of ['LICENSE', 'NOTICE']) {
     const file = join(programs, readdirSync(programs)[0] ?? '', name);

@@ -7,7 +7,7 @@ import { decodeUtf8 } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import {
   findSchemaHeader,
-  schemaHeaders,
+  schemaHeaderNames,
   schemaReferenceOf,
   type RecordPart,
 } from '../../../main/serde/decoders/schema-reference.ts';
@@ -125,7 +125,7 @@ export class TopicSchemas {
       if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
       // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so
       // they would decode with the old schema.
-      const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaders[part]);
+      const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaderNames[part]);
       try {
         result = { ...result, headers, [part]: encode(text) };
       } catch (error) {

@@ -11,7 +11,10 @@ import type { SavedConnection } from '../../../main/host/workspaces/connection-s
 import { expandHome } from '../../../main/runtime/node/home-path.ts';
 import { readClientConfig, type ClientConfig } from '../../../main/serde/client-config/client-config.ts';
 import { ClientConfigError } from '../../../main/serde/client-config/config-entry.ts';
-import type { ConfiguredCertificates, StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
+import type {
+  ConfiguredCertificates,
+  CertificateStoreFile,
+} from '../../../main/serde/client-config/read-certificates.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { readEnvironmentVariable } from '../options.ts';
@@ -116,7 +119,7 @@ function loadCertificates(config: ConfiguredCertificates, file: string): Certifi
   // configuration file, where cloud providers put the key stores.
   const read = (path: string): Uint8Array =>
     readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
-  const open = (store: StoreFile | null) =>
+  const open = (store: CertificateStoreFile | null) =>
     store && convertKeyStoreToPem(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
   const keyStore = open(config.keyStore);
   return {

@@ -3,7 +3,7 @@
 import { createCertificatePrincipalMapper, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import { MappingRuleError, compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
 import type { Clock, Disk, Network } from '../../runtime/runtime.ts';
-import { TlsError, type ClientTlsContext, type ServerTls } from '../../runtime/tls.ts';
+import { TlsError, type ClientTlsContext, type ServerTlsSettings } from '../../runtime/tls.ts';
 import type { NodeListener, SettingSource } from './listener-config.ts';
 import { ListenerSettingReader, readTlsSettings, toTlsStartupError } from './tls-settings.ts';
 
@@ -57,7 +57,7 @@ function checked<Context>(
  * Returns the listener's `ssl.client.auth`. As in Kafka, a SASL_SSL listener uses only the listener-prefixed setting
  * and ignores the broker-wide one, because SASL already identifies its clients.
  */
-function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener): ServerTls['clientAuth'] {
+function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener): ServerTlsSettings['clientAuth'] {
   const setting = 'ssl.client.auth';
   const value = ((protocol === 'SASL_SSL' ? reader.own(setting) : reader.text(setting)) ?? 'none').toLowerCase();
   if (value === 'none' || value === 'requested' || value === 'required') return value;

@@ -1,6 +1,6 @@
 // Builds the progress totals, result and warnings of a copy from its checkpoint. Pure.
 
-import { maskPathsOfTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
+import { maskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { Checkpoint, PartitionState, TopicState } from './checkpoint.ts';
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
@@ -64,7 +64,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
 
 /** Whether the rules name fields to mask in this topic's record values, but none of those fields was found. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
-  const paths = maskPathsOfTopic(rules, topic).filter(
+  const paths = maskPathsForTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',
   );
   return paths.length > 0 && !paths.some(({ text }) => matchedPaths.includes(text));

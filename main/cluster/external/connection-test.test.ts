@@ -12,7 +12,7 @@ import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
-import type { ServerTls } from '../../runtime/tls.ts';
+import type { ServerTlsSettings } from '../../runtime/tls.ts';
 import { createCertificatePrincipalMapper } from '../../wire/net/tls/listener-tls.ts';
 import { compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
 import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
@@ -31,7 +31,7 @@ type Address = { readonly host: string; readonly port: number };
 /** Starts a fake broker that advertises the given addresses, or its own by default. */
 async function broker(
   advertised: (own: Address) => readonly Address[] = (own) => [own],
-  changes: Partial<ServerTls> | null = null,
+  changes: Partial<ServerTlsSettings> | null = null,
 ): Promise<number> {
   const { authority, broker: identity } = await getTestCertificates();
   const own = { host: '127.0.0.1', port: 0 };

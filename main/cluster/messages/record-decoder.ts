@@ -6,7 +6,7 @@ import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import type { DecodeResult } from '../../serde/decoders/decoders.ts';
-import { decodeSchemaFramed, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
+import { decodeWithSchemaLookup, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   type RecordPart,
@@ -162,7 +162,7 @@ export class RecordDecoder {
     const lookup = reference === null ? null : this.lookup(part, reference);
     try {
       if (lookup === null) return this.#decoders[part].decode(bytes);
-      return decodeSchemaFramed(
+      return decodeWithSchemaLookup(
         { topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) },
         lookup,
       );

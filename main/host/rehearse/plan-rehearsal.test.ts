@@ -3,7 +3,7 @@ import { brokerShape, clusterShape, groupShape, topicShape } from '../../contrac
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { CheckReport, Finding } from '../../contract/findings.ts';
 import type { OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
-import { buildComparisonRows, describeCarryOver } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { buildComparisonRows, describeProductionRelevance } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutcomes } from './compare-outcomes.ts';
 import { planRehearsal } from './plan-rehearsal.ts';
 import { planRehearsalLoad } from './rehearsal-drill.ts';
@@ -117,8 +117,8 @@ describe('compareOutcomes', () => {
       minInSyncReplicas: null,
     };
     const unreadPlan = planRehearsal(reportOf(clusterShape({ topics: [unread] })), withoutBroker2, false);
-    expect(describeCarryOver(compareOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
-    expect(describeCarryOver(compareOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
+    expect(describeProductionRelevance(compareOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
+    expect(describeProductionRelevance(compareOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
   });
 
   it('reports no observed outcome if the run ended before the measurement', () => {

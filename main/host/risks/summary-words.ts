@@ -1,7 +1,7 @@
 // The text and tables shared by the terminal output and the HTML report of a health check.
 
 import { checkNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
-import { describeVerdict, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
+import { describeOutageRowNotes, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
 
@@ -29,7 +29,7 @@ export function outageTableRows({ outages }: CheckSummary): string[][] {
     formatCount(row.offline),
     formatCount(row.writesRefused),
     row.groupsStopped === null ? 'unknown' : formatCount(row.groupsStopped),
-    describeVerdict(row),
+    describeOutageRowNotes(row),
   ]);
 }
 

@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
-import type { HttpTls } from '../../runtime/node/node-http.ts';
+import type { HttpTlsCertificates } from '../../runtime/node/node-http.ts';
 import { selectProxy } from '../../runtime/node/proxy-settings.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -19,7 +19,7 @@ const timeoutMs = 4000;
  */
 export async function explainUnreachable(
   url: URL,
-  tls: HttpTls,
+  tls: HttpTlsCertificates,
   error: unknown,
   server = 'registry',
 ): Promise<FailureExplanation> {
@@ -59,7 +59,7 @@ export async function explainUnreachable(
 /** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
 async function explainCertificate(
   { hostname, port }: URL,
-  tls: HttpTls,
+  tls: HttpTlsCertificates,
   message: string,
   server: string,
 ): Promise<FailureExplanation> {

@@ -2,7 +2,7 @@
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import { splitRegistryUrls, type RegistrySettings } from '../../contract/registry-settings.ts';
-import type { HttpTls } from '../../runtime/node/node-http.ts';
+import type { HttpTlsCertificates } from '../../runtime/node/node-http.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
@@ -24,14 +24,14 @@ export type RegistryEndpoint = {
    */
   readonly authorization: (() => Promise<HttpAuthorization>) | null;
   readonly headers: Readonly<Record<string, string>>;
-  readonly tls: HttpTls;
+  readonly tls: HttpTlsCertificates;
 };
 
 export type RegistryAccess = {
   readonly settings: RegistrySettings;
   readonly secrets: ConnectionSecrets;
   /** The TLS settings of the cluster connection, or null if it does not use TLS. */
-  readonly clusterTls: HttpTls | null;
+  readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
   /** The service that error messages name. Defaults to the schema registry. */
   readonly service?: HttpServiceName;
@@ -67,7 +67,7 @@ export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoin
 
 function authorizationOf(
   { settings, secrets, clock, service = schemaRegistry }: RegistryAccess,
-  tls: HttpTls,
+  tls: HttpTlsCertificates,
 ): RegistryEndpoint['authorization'] {
   const { login, user, token } = settings;
   if (login === 'none') return null;

@@ -42,7 +42,7 @@ const seedsMax = 1_000_000;
  * A randomly chosen incident should not repeat one of this many most recent incidents. If it does, another is drawn, up
  * to `choicesMax` draws in total.
  */
-const knownIncidents = 4;
+const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 
 export class DrillHost {
@@ -152,8 +152,8 @@ export class DrillHost {
   #startIncident(level: string | null, wanted: number | null): Started {
     const { random } = this.#options.runtime;
     const plans = this.#library.plans();
-    const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRun));
-    const isKnown = (name: string) => known.slice(0, knownIncidents).some(({ drill }) => drill === name);
+    const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRunIdPrefix));
+    const isKnown = (name: string) => known.slice(0, recentIncidentsAvoided).some(({ drill }) => drill === name);
     let seed = wanted ?? random.below(seedsMax);
     let plan = chooseIncident(plans, level, seed);
     for (let choice = 1; wanted === null && isKnown(plan.name) && choice < choicesMax; choice++) {
@@ -163,13 +163,13 @@ export class DrillHost {
     return this.#start(plan.source, seed, { isOnCall: true });
   }
 
-  #start(source: string, seed: number | null, how: RunOptions): Started {
+  #start(source: string, seed: number | null, runOptions: RunOptions): Started {
     if (this.#current !== null || this.#starting !== null) {
       throw new ClusterError('DRILL_RUNNING', 'a drill is already running', 'wait until it ends, or stop it');
     }
     const plan = planDrill(source, 'the drill');
-    if (!needsOwnCluster(plan, this.#options.world())) return this.#begin(plan, seed, how, null);
-    const starting = this.#options.openCluster(plan).then((own) => this.#begin(plan, seed, how, own));
+    if (!needsTemporaryCluster(plan, this.#options.world())) return this.#begin(plan, seed, runOptions, null);
+    const starting = this.#options.openCluster(plan).then((own) => this.#begin(plan, seed, runOptions, own));
     this.#starting = starting.finally(() => (this.#starting = null));
     return this.#starting;
   }
@@ -178,19 +178,19 @@ export class DrillHost {
   #begin(
     plan: DrillPlan,
     seed: number | null,
-    how: RunOptions,
+    runOptions: RunOptions,
     own: TemporaryCluster | null,
   ): { readonly runId: string } {
     const { clock, random } = this.#options.runtime;
-    const isSecret = plan.incident !== null && how.isOnCall === true;
+    const isSecret = plan.incident !== null && runOptions.isOnCall === true;
     const isOnOwnCluster = own !== null;
-    const runId = `${isSecret ? incidentRun : `${plan.name}-`}${clock.wallMs().toString(36)}`;
+    const runId = `${isSecret ? incidentRunIdPrefix : `${plan.name}-`}${clock.wallMs().toString(36)}`;
     const run = new DrillRun({
       plan,
       world: own?.world ?? this.#options.world(),
       runId,
       seed: seed ?? random.below(seedsMax),
-      ...how,
+      ...runOptions,
       ...(own === null
         ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#createdTopics.add(id) }
         : {}),
@@ -255,13 +255,13 @@ type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */
-const incidentRun = 'incident-';
+const incidentRunIdPrefix = 'incident-';
 
 /**
  * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster would be suitable, but too
  * many of its brokers are down.
  */
-function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
+function needsTemporaryCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
   // Each condition below rules out the current cluster. User programs do so because they need their exact topic names,
   // and drills add a prefix to topic names on a shared cluster.

@@ -8,12 +8,12 @@ import { mergeClientMarks } from '../timeline/drill-marks.ts';
  * When a drill runs on a temporary cluster, each progress update carries at most this many of that cluster's latest
  * journal events.
  */
-const ownEventsMax = 300;
+const temporaryClusterEventsMax = 300;
 
 export function filterViewByTopics(view: ClusterView, topics: readonly string[]): ClusterView {
   const partitions = view.partitions.filter(({ topic }) => topics.includes(topic));
   const events = view.events.filter(({ entry }) => !('topic' in entry) || topics.includes(entry.topic));
-  return { ...view, partitions, events: events.slice(-ownEventsMax) };
+  return { ...view, partitions, events: events.slice(-temporaryClusterEventsMax) };
 }
 
 /** Merges a progress update into the accumulated progress. */

@@ -60,9 +60,9 @@ export type DrillRunOptions = {
 };
 
 const sampleMs = 100;
-const placementMs = 30_000;
+const topicReadyTimeoutMs = 30_000;
 /** When a user is on call, the incident begins after a random delay in this range. */
-const calmMs = { least: 3000, most: 12_000 };
+const incidentDelayMs = { least: 3000, most: 12_000 };
 /**
  * An incident ends after this time even if the user has not closed it. This keeps the producers of the built-in
  * incidents below their limit of 200,000 records.
@@ -72,12 +72,12 @@ const onCallMsMax = 1_200_000;
  * When no user is on call, the incident's fix is applied after the clients have been affected for this long. A shorter
  * disruption could be dismissed as noise.
  */
-const unattendedMs = 2500;
+const automaticFixDelayMs = 2500;
 /**
  * How long a failed run waits for its clients to stop. Clients that take longer are assumed to be waiting for an
  * unavailable cluster.
  */
-const endingMs = 10_000;
+const clientStopTimeoutMs = 10_000;
 
 /** Thrown when the user stops the run. */
 class Aborted extends Error {
@@ -151,12 +151,17 @@ export class DrillRun {
         { world, client: this.#client, resolve: (role) => this.#steps.resolve(role) },
         (topicId) => this.#options.onTopicMade?.(topicId),
       );
-      if (!(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), placementMs))) {
+      if (
+        !(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), topicReadyTimeoutMs))
+      ) {
         throw new Error('timed out waiting for the partition leaders of the drill’s topics');
       }
       await startDrillClients(plan, this.#clients);
       this.#enterState('running');
-      if (this.onCall !== null) await this.#clock.pause(calmMs.least + this.#random.below(calmMs.most - calmMs.least));
+      if (this.onCall !== null)
+        await this.#clock.pause(
+          incidentDelayMs.least + this.#random.below(incidentDelayMs.most - incidentDelayMs.least),
+        );
       // Skip the steps if the incident was closed before it began.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
@@ -176,7 +181,7 @@ export class DrillRun {
       this.#isEnding = true;
       let isOver = false;
       void this.#clients.end().then(() => (isOver = true));
-      await this.#clock.until(() => isOver, endingMs);
+      await this.#clock.until(() => isOver, clientStopTimeoutMs);
     }
     this.#isEnding = true;
     await this.#clock.pause(telemetryDelayMs);
@@ -265,7 +270,7 @@ export class DrillRun {
     const { onCall } = this;
     if (onCall === null) {
       await this.#step(waitStep('unwell', incident));
-      await this.#clock.pause(unattendedMs);
+      await this.#clock.pause(automaticFixDelayMs);
       for (const step of incident.cure) await this.#step(step);
       await this.#step(waitStep('well', incident));
     } else await this.#clock.until(() => onCall.isClosed, onCallMsMax);

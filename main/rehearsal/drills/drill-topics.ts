@@ -28,8 +28,8 @@ export function areTopicsReady(
     const topicId = topics.find((each) => each.topic === name)?.topicId;
     if (topic.exists !== true && topicId !== ids.get(topic.name)) return false;
     const mine = partitions.filter((each) => each.topic === name);
-    const isWhole = (each: (typeof mine)[number]) =>
+    const isFullyReplicated = (each: (typeof mine)[number]) =>
       each.leader >= 0 && each.inSyncReplicas.length >= topic.replicationFactor && each.highWatermark !== null;
-    return mine.length === topic.partitions && mine.every(isWhole);
+    return mine.length === topic.partitions && mine.every(isFullyReplicated);
   });
 }

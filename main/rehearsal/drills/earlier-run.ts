@@ -61,22 +61,22 @@ export async function removeEarlierRunResources(
   await client.refresh(null);
   const topics = client.topics();
   earlier.notePresent(new Set(topics.map(({ topicId }) => topicId)));
-  const isDrills = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
+  const isDrillTopic = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
     if (earlier.isMade(topicId)) return true;
     // Highwater 0.1.0 did not save the ids of the topics that it created. Recognize its topics by their name and their
     // records instead.
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
   };
-  const proven = await Promise.all(topics.map(isDrills));
+  const proven = await Promise.all(topics.map(isDrillTopic));
   const own = topics.filter((_, index) => proven[index]);
   const names = new Set(own.map(({ name }) => name));
-  const isLeft = ({ groupId, members, partitions }: GroupView): boolean =>
+  const isLeftoverGroup = ({ groupId, members, partitions }: GroupView): boolean =>
     groupId.startsWith(prefix) &&
     members.length === 0 &&
     partitions.length > 0 &&
     partitions.every(({ topic }) => names.has(topic));
-  for (const { groupId } of groups.filter(isLeft)) await removeGroupIfEmpty(client, groupId);
+  for (const { groupId } of groups.filter(isLeftoverGroup)) await removeGroupIfEmpty(client, groupId);
   const former = own.filter(({ name }) => !replaced.includes(name));
   await removeTopics(
     client,

@@ -44,8 +44,8 @@ export const faultSteps = Object.fromEntries(
   faultKindNames.map((kind) => [faultStepName(kind), stepSchema(kind)]),
 ) as Readonly<Record<StepName<FaultKind>, StepSchema>>;
 
-const renamed = (schema: StepSchema, today: string): StepSchema =>
-  v.pipe(schema, v.description(`Old spelling of ${today}`));
+const renamed = (schema: StepSchema, currentName: string): StepSchema =>
+  v.pipe(schema, v.description(`Old spelling of ${currentName}`));
 
 export const legacyFaultSteps = {
   fullDisk: renamed(faultSteps.diskFull, 'diskFull'),
@@ -84,11 +84,11 @@ function stepSchema(kind: FaultKind): StepSchema {
   const needsNone = needsOne !== true && own.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
   // A fault without required settings can be written with only its broker, as in `diskFull: leader of payments-0`.
-  const alone = v.pipe(
+  const shortForm = v.pipe(
     brokerRoleSchema,
     v.transform((broker) => toStep(kind, { of: broker })),
   );
-  return valueOrSettingsSchema(alone, settings);
+  return valueOrSettingsSchema(shortForm, settings);
 }
 
 /** Returns the schemas of a fault step's settings, in the file's units. */

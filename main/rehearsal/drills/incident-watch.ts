@@ -35,11 +35,11 @@ export class IncidentWatch {
   readonly #symptoms = new SymptomTracker();
   /** For each observable sign in the plan's `signals`, the time at which it first appeared, or null. */
   readonly #seenMs: (number | null)[];
-  #brokeMs: number | null = null;
-  #places: readonly string[] = [];
+  #faultAtMs: number | null = null;
+  #faultTargets: readonly string[] = [];
   /** How badly the clients are affected: 0 while they are healthy, otherwise 1 plus the consumer lag. */
   #severity = 0;
-  #facts: RunObservations | null = null;
+  #observations: RunObservations | null = null;
   /**
    * The time at which the last repair finished. It is used as the recovery time when the clients work again but stay
    * slow, as on an overloaded machine. Null in all other cases.
@@ -54,13 +54,13 @@ export class IncidentWatch {
 
   /** Saves the time and the locations of the fault that the incident's steps injected. */
   broke(atMs: number, places: readonly string[]): void {
-    this.#brokeMs = atMs;
-    this.#places = places;
+    this.#faultAtMs = atMs;
+    this.#faultTargets = places;
   }
 
   observe(facts: RunObservations): void {
     const { well } = this.#plan;
-    this.#facts = facts;
+    this.#observations = facts;
     const isHealthy = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
     this.#severity = isHealthy ? 0 : 1 + lag;
@@ -94,7 +94,7 @@ export class IncidentWatch {
    * that a repair takes and that a backlog needs to drain varies.
    */
   async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
-    const sinceMs = this.#brokeMs ?? Infinity;
+    const sinceMs = this.#faultAtMs ?? Infinity;
     let progressMs = clock.nowMs;
     let lowestSeverity = Infinity;
     await clock.until(() => {
@@ -120,13 +120,14 @@ export class IncidentWatch {
     const { well } = this.#plan;
     const sinceMs = clock.nowMs;
     const counts = (read: (wait: WaitCondition) => number | undefined) => well.map((wait) => read(wait) ?? 0);
-    const failed = () => counts((wait) => (wait.kind === 'answered' ? this.#facts?.producer(wait.by)?.failed : 0));
-    const consumed = () => counts((wait) => (wait.kind === 'lag' ? this.#facts?.group(wait.of)?.consumed : 0));
+    const failed = () =>
+      counts((wait) => (wait.kind === 'answered' ? this.#observations?.producer(wait.by)?.failed : 0));
+    const consumed = () => counts((wait) => (wait.kind === 'lag' ? this.#observations?.group(wait.of)?.consumed : 0));
     const failedBefore = failed();
     const consumedBefore = consumed();
     const hasFailed = () => failed().some((count, index) => count !== failedBefore[index]);
     const isWorking = (wait: WaitCondition, index: number): boolean => {
-      const facts = this.#facts;
+      const facts = this.#observations;
       if (facts === null) return false;
       if (wait.kind === 'lag' && consumed()[index] !== consumedBefore[index]) return true;
       if (wait.kind !== 'answered') return checkWaitCondition(wait, facts).isMet;
@@ -141,13 +142,13 @@ export class IncidentWatch {
   report(call: OnCallView | null): IncidentReport {
     const { cause, why, signals } = this.#plan;
     const sinceStart = (atMs: number | null) => (atMs === null ? null : Math.round(atMs - this.#originMs));
-    const sinceMs = this.#brokeMs ?? Infinity;
+    const sinceMs = this.#faultAtMs ?? Infinity;
     return {
       cause,
-      at: this.#places,
+      at: this.#faultTargets,
       why,
       cure: incidentRemedies[cause],
-      brokeAtMs: sinceStart(this.#brokeMs),
+      brokeAtMs: sinceStart(this.#faultAtMs),
       feltAtMs: sinceStart(this.#symptoms.feltSince(sinceMs)),
       wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs) ?? this.#fixedMs),
       signals: signals.map(({ sees, screen, metric, command }, index) => {
@@ -159,7 +160,7 @@ export class IncidentWatch {
 
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isCorrect = ({ cause, place }: OnCallView['diagnoses'][number]) =>
-      cause === this.#plan.cause && this.#places.includes(place);
+      cause === this.#plan.cause && this.#faultTargets.includes(place);
     // Only the user's final answer counts. If it is correct, this finds the earliest diagnosis from which all answers
     // were correct.
     const finalDiagnosis = diagnoses.slice(diagnoses.findLastIndex((each) => !isCorrect(each)) + 1)[0];

@@ -5,30 +5,30 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 
 export type PersistedListLocation = { readonly disk: Disk; readonly directory: string };
 
-export class PersistedList<Note> {
+export class PersistedList<Item> {
   readonly #location: PersistedListLocation | null;
   readonly #name: string;
-  readonly #schema: v.GenericSchema<Note>;
+  readonly #schema: v.GenericSchema<Item>;
   /** The cached list, or null until the file has been read. */
-  #notes: readonly Note[] | null = null;
+  #items: readonly Item[] | null = null;
 
   /** If `location` is null, the list is kept only in memory. */
-  constructor(location: PersistedListLocation | null, name: string, schema: v.GenericSchema<Note>) {
+  constructor(location: PersistedListLocation | null, name: string, schema: v.GenericSchema<Item>) {
     this.#location = location;
     this.#name = name;
     this.#schema = schema;
   }
 
-  get all(): readonly Note[] {
-    return (this.#notes ??= this.#read());
+  get all(): readonly Item[] {
+    return (this.#items ??= this.#read());
   }
 
   /**
    * Replaces the list. A disk error is ignored so that it does not stop a drill, and the list then exists only in
    * memory.
    */
-  write(notes: readonly Note[]): void {
-    this.#notes = notes;
+  write(notes: readonly Item[]): void {
+    this.#items = notes;
     if (this.#location === null) return;
     const { disk, directory } = this.#location;
     try {
@@ -40,7 +40,7 @@ export class PersistedList<Note> {
   }
 
   /** Treats a missing or unreadable file as an empty list. */
-  #read(): readonly Note[] {
+  #read(): readonly Item[] {
     if (this.#location === null) return [];
     const { disk, directory } = this.#location;
     try {

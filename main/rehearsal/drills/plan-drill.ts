@@ -62,7 +62,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
     waits.flatMap((wait, index) => planWait(wait, [...path, index], planning)?.wait ?? []);
   return {
     cause: cause.kind,
-    at: [cause.at].flat().flatMap((at) => causePlace(incidentCauses[cause.kind].at, at, planning.names) ?? []),
+    at: [cause.at].flat().flatMap((at) => planCauseTarget(incidentCauses[cause.kind].at, at, planning.names) ?? []),
     why: why.trim(),
     well: conditions(incident.well, ['incident', 'well']),
     signals: signals.flatMap(({ when, sees, screen, metric = null, command = null }, index) =>
@@ -78,7 +78,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
   };
 }
 
-function causePlace(
+function planCauseTarget(
   kind: 'broker' | 'topic' | 'client',
   at: string,
   names: DrillNameValidator,

@@ -23,7 +23,7 @@ export class RunChangeTracker {
   /**
    * The brokers that were not running when the run began. `brokerIds` excludes them, and `heal` does not start them.
    */
-  readonly #idle: ReadonlySet<number>;
+  readonly #initiallyDown: ReadonlySet<number>;
   /** The faults that this run injected. The cluster lists the same objects, so set membership identifies them. */
   readonly #faults = new Set<Fault>();
   /** The brokers that the run stopped, killed or froze, and has not started or resumed since. */
@@ -46,13 +46,13 @@ export class RunChangeTracker {
     this.#cluster = cluster.control;
     this.#view = () => cluster.view();
     const isActive = ({ process }: Broker) => process === 'running' || process === 'starting';
-    this.#idle = new Set(cluster.view().brokers.flatMap((broker) => (isActive(broker) ? [] : [broker.id])));
+    this.#initiallyDown = new Set(cluster.view().brokers.flatMap((broker) => (isActive(broker) ? [] : [broker.id])));
     this.control = this.#wrapControl(cluster.control);
   }
 
   /** The brokers that the run may use. */
   get brokerIds(): readonly number[] {
-    return this.#view().brokers.flatMap(({ id }) => (this.#idle.has(id) ? [] : [id]));
+    return this.#view().brokers.flatMap(({ id }) => (this.#initiallyDown.has(id) ? [] : [id]));
   }
 
   /** The brokers that the run froze and that are still frozen. */
@@ -96,7 +96,7 @@ export class RunChangeTracker {
     // Include crashed brokers, since a fault such as a full disk can crash one.
     const isOurs = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
     const down = this.#view().brokers.filter(
-      (broker) => isOurs(broker) && isDown(broker.process) && !this.#idle.has(broker.id),
+      (broker) => isOurs(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id),
     );
     // Start the brokers concurrently, because each start waits until a majority of the voters is up.
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));

@@ -4,13 +4,13 @@ import { RunClock } from './run-clock.ts';
 
 test('calls the poll callback while waiting, and stops waiting when it throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });
-  let looks = 0;
+  let pollCount = 0;
   const clock = new RunClock(world.runtimeFor(1).clock, () => {
-    looks += 1;
-    if (looks === 10) throw new Error('the run was stopped');
+    pollCount += 1;
+    if (pollCount === 10) throw new Error('the run was stopped');
   });
   await world.settle(clock.pause(100));
-  expect(looks).toBe(5);
+  expect(pollCount).toBe(5);
   const work = new Promise<void>(() => undefined);
   await expect(world.settle(clock.meanwhile(work))).rejects.toThrow('the run was stopped');
 });

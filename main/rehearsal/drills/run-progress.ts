@@ -4,7 +4,7 @@ import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from 
 import type { NarratedSentence } from '../timeline/run-narrator.ts';
 
 /** A sentence of the live commentary stays on screen for this long before a less important sentence may replace it. */
-const readingMs = 1500;
+const narrationMsMin = 1500;
 
 export class RunProgress {
   state: DrillRunState = 'preparing';
@@ -38,7 +38,7 @@ export class RunProgress {
   }
 
   narrate({ sentence, weight }: NarratedSentence, nowMs: number): void {
-    if (weight < this.#narrated.weight && nowMs - this.#narrated.atMs < readingMs) return;
+    if (weight < this.#narrated.weight && nowMs - this.#narrated.atMs < narrationMsMin) return;
     this.#narrated = { weight, atMs: nowMs };
     this.#narration = sentence;
   }

@@ -29,7 +29,7 @@ export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<F
   await clock.meanwhile(clients.recover());
   await clock.meanwhile(clients.closeProducers());
   await clock.meanwhile(clients.stopRegistrars());
-  await untilRead(options);
+  await waitForGroupsToCatchUp(options);
   await clock.meanwhile(clients.stopGroups());
   await untilCopied(options);
   await clock.meanwhile(clients.stopCopiers());
@@ -43,7 +43,7 @@ export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<F
   return logs;
 }
 
-async function untilRead({ clients, clock }: FinishRunOptions): Promise<void> {
+async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Promise<void> {
   const groups = [...clients.groups.values()];
   if (groups.length === 0) return;
   let quietSinceMs = clock.nowMs;

@@ -33,7 +33,7 @@ export type StepRunnerOptions = {
 export class StepRunner {
   readonly #options: StepRunnerOptions;
   /** Broker ids by the names defined with `as`. */
-  readonly #remembered = new Map<string, number>();
+  readonly #brokerAliases = new Map<string, number>();
   #lastFault: PreFaultSnapshot;
 
   constructor(options: StepRunnerOptions) {
@@ -46,7 +46,7 @@ export class StepRunner {
    */
   async act(action: DrillAction, as: string | null): Promise<ActionResult> {
     const done = await this.#execute(action, as);
-    if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
+    if (as !== null && done.brokerId !== null) this.#brokerAliases.set(as, done.brokerId);
     return done;
   }
 
@@ -68,7 +68,7 @@ export class StepRunner {
           const brokerId = this.resolve(role);
           // Save the `as` name as soon as the step's first broker is resolved. The role "other follower" excludes named
           // brokers, and it may appear in this same step.
-          if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
+          if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };
         if (kind === 'fault' || kind === 'repair') this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
@@ -113,7 +113,7 @@ export class StepRunner {
     const { world, random } = this.#options;
     return {
       view: world.view(),
-      remembered: this.#remembered,
+      remembered: this.#brokerAliases,
       random,
       topicName: (name) => clusterTopicName(world.prefix, name),
       groupName: (name) => world.prefix + name,

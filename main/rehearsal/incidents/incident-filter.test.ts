@@ -55,21 +55,21 @@ test("hides an incident's faults until the filter is lifted, but shows faults th
 test('shows a frozen broker as running without metrics', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).pause(3);
-  const told = incidentFilter.view(view());
-  expect(told.state).toBe('ready');
-  expect(told.events).toEqual([]);
-  expect(told.brokers[2]).toMatchObject({ process: 'running', cpuShare: null, messagesInPerSecond: 0 });
-  expect(told.brokers[0]).toMatchObject({ process: 'running', cpuShare: 0.1 });
+  const filteredView = incidentFilter.view(view());
+  expect(filteredView.state).toBe('ready');
+  expect(filteredView.events).toEqual([]);
+  expect(filteredView.brokers[2]).toMatchObject({ process: 'running', cpuShare: null, messagesInPerSecond: 0 });
+  expect(filteredView.brokers[0]).toMatchObject({ process: 'running', cpuShare: 0.1 });
 });
 
 test('shows a killed broker as crashed', async () => {
   const { control, view, incidentFilter, events } = cluster();
   await incidentFilter.over(control).kill(2);
   events.push(event({ kind: 'process.exited', brokerId: 2, pid: 2, signal: 'SIGKILL', code: null, wanted: true }));
-  const told = incidentFilter.view(view());
-  expect(told.state).toBe('degraded');
-  expect(told.brokers[1]).toMatchObject({ process: 'crashed' });
-  expect(told.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
+  const filteredView = incidentFilter.view(view());
+  expect(filteredView.state).toBe('degraded');
+  expect(filteredView.brokers[1]).toMatchObject({ process: 'crashed' });
+  expect(filteredView.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
 test("shows a broker's true state again after it has been restarted", async () => {
@@ -83,10 +83,10 @@ test("shows a broker's true state again after it has been restarted", async () =
 });
 
 test('removes the timeline marks that reveal that a client was frozen', () => {
-  const said = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
+  const baseMark = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
   const marks = removeFrozenMarks([
-    { ...said, kind: 'error' },
-    { ...said, kind: 'frozen' },
+    { ...baseMark, kind: 'error' },
+    { ...baseMark, kind: 'frozen' },
   ]);
   expect(marks.map(({ kind }) => kind)).toEqual(['error']);
 });

@@ -71,7 +71,7 @@ export class OnCallSession {
 
   /** Adds a diagnosis. The most recent diagnosis is the user's answer. */
   diagnose(cause: IncidentCauseKind, place: string): void {
-    this.#requirePlace(incidentCauses[cause].at, place);
+    this.#requireTarget(incidentCauses[cause].at, place);
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
@@ -80,7 +80,7 @@ export class OnCallSession {
 
   /** Resolves when the repair is done, whether or not it helped. */
   async repair(repair: RepairKind, place: string): Promise<void> {
-    this.#requirePlace(repairChoices[repair].at, place);
+    this.#requireTarget(repairChoices[repair].at, place);
     this.notice();
     if (this.#repairs.length >= entriesMax) return;
     const atMs = this.#options.nowMs();
@@ -107,7 +107,7 @@ export class OnCallSession {
     if (this.#isClosed) throw new ClusterError('INCIDENT_CLOSED', 'the incident is already closed');
   }
 
-  #requirePlace(kind: IncidentTargetKind, place: string): void {
+  #requireTarget(kind: IncidentTargetKind, place: string): void {
     this.#requireOpen();
     const known = this.#options.places[kind];
     if (known.includes(place)) return;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SymptomTracker } from './symptoms.ts';
 
 /** Feeds one sample per character, 100 ms apart. `!` means that the clients were affected. */
-function looks(text: string): SymptomTracker {
+function trackSamples(text: string): SymptomTracker {
   const symptoms = new SymptomTracker();
   [...text].forEach((sign, index) => symptoms.note(index * 100, sign !== '!'));
   return symptoms;
@@ -11,18 +11,18 @@ function looks(text: string): SymptomTracker {
 const quiet = '.'.repeat(30);
 
 test('reports the time from the start of the first symptom to the end of the last', () => {
-  const symptoms = looks(`..........!!!!!!!...!!!!!!!!!!${quiet}`);
+  const symptoms = trackSamples(`..........!!!!!!!...!!!!!!!!!!${quiet}`);
   expect(symptoms.feltSince(500)).toBe(1000);
   expect(symptoms.wellAgain(500)).toBe(2900);
 });
 
 test('ignores brief stalls', () => {
-  const symptoms = looks(`.....!!....!${quiet}`);
+  const symptoms = trackSamples(`.....!!....!${quiet}`);
   expect(symptoms.feltSince(0)).toBeNull();
   expect(symptoms.wellAgain(0)).toBeNull();
 });
 
 test('does not count one healthy second as a recovery', () => {
-  expect(looks('!!!!!!!!!!..........').wellAgain(0)).toBeNull();
-  expect(looks('!!!!!!!!!!').isSteady).toBe(false);
+  expect(trackSamples('!!!!!!!!!!..........').wellAgain(0)).toBeNull();
+  expect(trackSamples('!!!!!!!!!!').isSteady).toBe(false);
 });

@@ -33,7 +33,7 @@ const readyMs = 20_000;
 /** A run ends automatically after this time. */
 const runMsMax = 600_000;
 /** Once a fix by the user has drained the group's lag, the run ends after this delay. */
-const calmMs = 4000;
+const endDelayMs = 4000;
 /**
  * The consumers' session timeout. Their request timeout is a third of this value, and a fetch response needs that much
  * time on a saturated link.
@@ -49,7 +49,7 @@ export class KeyLabRun {
   readonly #acknowledged = new Map<number, number>();
   readonly #logEnds = new Map<number, number>();
   /** The number of processed records per member. */
-  readonly #worked = new Map<string, number>();
+  readonly #processedByMember = new Map<string, number>();
   readonly #positions = new Map<number, number>();
   readonly #arriving = new SlidingWindowRates(ratesMs);
   readonly #working = new SlidingWindowRates(ratesMs);
@@ -113,7 +113,7 @@ export class KeyLabRun {
       while (this.#state === 'running') {
         await pause(this.#options.runtime.clock, sampleMs);
         await this.#sample();
-        if (this.#isCalm() || this.#elapsedMs > runMsMax) this.end();
+        if (this.#isReadyToEnd() || this.#elapsedMs > runMsMax) this.end();
       }
     } catch (error) {
       this.#problem = errorMessage(error);
@@ -249,11 +249,11 @@ export class KeyLabRun {
     for (const { partition, nextOffset, owner } of this.#group.readings()) {
       const more = nextOffset - (this.#positions.get(partition) ?? 0);
       this.#positions.set(partition, nextOffset);
-      if (owner !== null) this.#worked.set(owner, (this.#worked.get(owner) ?? 0) + more);
+      if (owner !== null) this.#processedByMember.set(owner, (this.#processedByMember.get(owner) ?? 0) + more);
     }
     const atMs = this.#elapsedMs;
     this.#arriving.add(atMs, this.#acknowledged);
-    this.#working.add(atMs, this.#worked);
+    this.#working.add(atMs, this.#processedByMember);
     this.#fetching.add(atMs, this.#group.fetchedBytes);
     const lag = this.#lagOf(() => true);
     this.#maxLag = Math.max(this.#maxLag, lag);
@@ -292,10 +292,10 @@ export class KeyLabRun {
     this.#changes = [...this.#changes.slice(0, -1), { ...last, drainedMs: atMs - last.atMs }];
   }
 
-  #isCalm(): boolean {
+  #isReadyToEnd(): boolean {
     const last = this.#changes.at(-1);
     if (last === undefined || last.drainedMs === null) return false;
-    return this.#elapsedMs > last.atMs + last.drainedMs + calmMs;
+    return this.#elapsedMs > last.atMs + last.drainedMs + endDelayMs;
   }
 
   #publish(samples: readonly KeyLabSample[]): void {

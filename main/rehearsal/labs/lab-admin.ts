@@ -34,7 +34,7 @@ export async function increasePartitionCount(
 
 export async function removeTopic(client: ClusterClient, name: string): Promise<void> {
   const response = await client.sendToAny(deleteTopicsApi, { topics: [{ name }], topicNames: [name], timeoutMs });
-  requireGone(response.responses[0]?.errorCode, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+  requireDeleted(response.responses[0]?.errorCode, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
 /**
@@ -53,7 +53,7 @@ export async function removeGroup(
     const response = await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });
     const errorCode = response.results[0]?.errorCode;
     if (errorCode !== ErrorCode.NON_EMPTY_GROUP || clock.monotonicMs() > deadlineMs) {
-      requireGone(errorCode, ErrorCode.GROUP_ID_NOT_FOUND);
+      requireDeleted(errorCode, ErrorCode.GROUP_ID_NOT_FOUND);
       return;
     }
     await pause(clock, retryMs);
@@ -61,6 +61,6 @@ export async function removeGroup(
 }
 
 /** Throws unless a delete request succeeded. `absent` is the "not found" error code, which also counts as success. */
-function requireGone(errorCode: number | undefined, absent: number): void {
+function requireDeleted(errorCode: number | undefined, absent: number): void {
   if (errorCode !== absent) requireOk(errorCode);
 }

@@ -73,7 +73,7 @@ export class PresetMeasurements {
     this.#abort?.abort();
   }
 
-  #start(names: readonly string[], how: { withKill: boolean; seconds: number; recordBytes: number }): void {
+  #start(names: readonly string[], runOptions: { withKill: boolean; seconds: number; recordBytes: number }): void {
     if (this.#abort !== null) {
       throw new ClusterError('MEASUREMENT_RUNNING', 'a measurement is running', 'wait for it, or cancel it');
     }
@@ -85,20 +85,23 @@ export class PresetMeasurements {
     this.#problem = null;
     const abort = new AbortController();
     this.#abort = abort;
-    void this.#run(how, abort.signal).finally(() => {
+    void this.#run(runOptions, abort.signal).finally(() => {
       this.#abort = null;
       this.#current = null;
       this.#changed();
     });
   }
 
-  async #run(how: { withKill: boolean; seconds: number; recordBytes: number }, signal: AbortSignal): Promise<void> {
+  async #run(
+    runOptions: { withKill: boolean; seconds: number; recordBytes: number },
+    signal: AbortSignal,
+  ): Promise<void> {
     const { runtime, bootstrap, control } = this.#options;
     const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-trial' });
     try {
       await client.refresh([]);
       const replicationFactor = Math.min(3, client.nodeIds.length);
-      if (how.withKill && replicationFactor < 3) {
+      if (runOptions.withKill && replicationFactor < 3) {
         throw new ClusterError(
           'TOO_FEW_BROKERS',
           'measuring a broker kill needs three running brokers',
@@ -120,7 +123,7 @@ export class PresetMeasurements {
           replicationFactor,
           signal,
           onPhase,
-          ...how,
+          ...runOptions,
         });
       });
       /** Runs `act` for one preset after another and saves each result. Stops early if the measurement is cancelled. */
@@ -136,11 +139,11 @@ export class PresetMeasurements {
       };
       try {
         await runSequentially(trials, (trial) => trial.warmUp());
-        const forMs = Math.max(roundMsMin, (how.seconds * 1000) / rounds);
+        const forMs = Math.max(roundMsMin, (runOptions.seconds * 1000) / rounds);
         for (round = 1; round <= rounds; round++) {
           await runSequentially(rotateOrderForRound(trials, round), (trial) => trial.measureRound(forMs));
         }
-        if (how.withKill) await runSequentially(trials, (trial) => trial.measureKill());
+        if (runOptions.withKill) await runSequentially(trials, (trial) => trial.measureKill());
       } finally {
         for (const trial of trials) await trial.close();
       }

@@ -40,11 +40,11 @@ export class TrialLoad {
   /** The periods longer than `gapFromMs` in which a partition acknowledged no record. */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
-  private constructor(options: TrialLoadOptions, topic: string, notes: TrialRecorders) {
+  private constructor(options: TrialLoadOptions, topic: string, recorders: TrialRecorders) {
     this.#options = options;
     this.#topic = topic;
-    this.#latencies = notes.latencies ?? null;
-    this.#ledger = notes.ledger ?? null;
+    this.#latencies = recorders.latencies ?? null;
+    this.#ledger = recorders.ledger ?? null;
     this.#filler = orderFiller(options.recordBytes);
     const { runtime, bootstrap, preset } = options;
     const { settings } = preset;
@@ -52,8 +52,8 @@ export class TrialLoad {
   }
 
   /** Resolves when the producer has the topic's metadata. */
-  static async start(options: TrialLoadOptions, topic: string, notes: TrialRecorders = {}): Promise<TrialLoad> {
-    const load = new TrialLoad(options, topic, notes);
+  static async start(options: TrialLoadOptions, topic: string, recorders: TrialRecorders = {}): Promise<TrialLoad> {
+    const load = new TrialLoad(options, topic, recorders);
     await load.producer.start([topic]);
     return load;
   }

@@ -4,7 +4,7 @@ import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../co
 import { meetsGuarantee } from '../program/judge.ts';
 import type { ProgramTrialResult } from '../program/trial.ts';
 import { diagnoseCause, type ProbeEvidence } from './explain.ts';
-import { isDecisive } from './moments.ts';
+import { isRequiredTrial } from './moments.ts';
 
 export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
@@ -52,7 +52,7 @@ export function needsAnotherAttempt(
     return !context.knownCauses.has(cause ?? '') && failures < confirmingFailures;
   }
   if (attempts.some(({ stoodStill }) => stoodStill)) return attempts.length < raceAttempts;
-  if (!isDecisive(moment, context.promise)) return false;
+  if (!isRequiredTrial(moment, context.promise)) return false;
   if (outcome === 'not reached') return attempts.length < 2;
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';

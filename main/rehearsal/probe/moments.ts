@@ -9,7 +9,7 @@ import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } fro
  */
 const decisive = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
 /** Routine APIs that client libraries call continuously and retry transparently. */
-const upkeep = [
+const routineApis = [
   'Fetch',
   'ShareFetch',
   'Heartbeat',
@@ -27,7 +27,7 @@ const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemet
 type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
 /** The faults to inject at commits and writes. Lower ranks are tried first. */
-const atWork: readonly Rank[] = [
+const commitAndWriteFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
   { disturbance: 'unreplicated', when: 'before', rank: 2 },
@@ -48,12 +48,12 @@ const atWork: readonly Rank[] = [
  * The faults to inject at the other requests of a running program, such as Fetch and Heartbeat. The list is short
  * because most faults would have the same effect at these requests.
  */
-const atUpkeep: readonly Rank[] = [
+const routineFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },
 ];
 
-const atStart: readonly Rank[] = [
+const startupFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 11 },
   { disturbance: 'drop', when: 'after', rank: 15 },
   { disturbance: 'drop', when: 'before', rank: 16 },
@@ -76,13 +76,13 @@ export type ProgramFeatures = {
 export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment[] {
   const { steps, promise } = features;
   const ranked = steps
-    .filter(({ api, phase }) => !ignored.includes(api) && !(upkeep.includes(api) && phase === 'start'))
+    .filter(({ api, phase }) => !ignored.includes(api) && !(routineApis.includes(api) && phase === 'start'))
     .flatMap(({ api, phase }) => {
-      const place = decisive.indexOf(api);
-      const ranks = place >= 0 ? atWork : phase === 'start' ? atStart : atUpkeep;
+      const apiIndex = decisive.indexOf(api);
+      const ranks = apiIndex >= 0 ? commitAndWriteFaults : phase === 'start' ? startupFaults : routineFaults;
       return ranks.map(({ disturbance, when, rank }) => ({
         moment: { disturbance, api, when },
-        rank: rank + (place < 0 ? 0.5 : place / 10),
+        rank: rank + (apiIndex < 0 ? 0.5 : apiIndex / 10),
       }));
     })
     .sort((a, b) => a.rank - b.rank)
@@ -90,14 +90,14 @@ export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment
     .filter((moment) => applies(moment, features));
   const commitsOffsets = steps.some(({ api }) => api.endsWith('OffsetCommit'));
   return [
-    ...ranked.filter((moment) => isDecisive(moment, promise)),
-    ...ranked.filter((moment) => !isDecisive(moment, promise)),
+    ...ranked.filter((moment) => isRequiredTrial(moment, promise)),
+    ...ranked.filter((moment) => !isRequiredTrial(moment, promise)),
     ...(commitsOffsets ? [poison] : []),
   ];
 }
 
 /** Whether this trial is required: a program cannot pass the probe unless the trial has run. */
-export function isDecisive({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
+export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;

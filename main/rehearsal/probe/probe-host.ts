@@ -44,7 +44,7 @@ const settingNames: Readonly<Record<string, string>> = {
 
 export class ProbeHost {
   readonly #options: ProbeHostOptions;
-  readonly #kept: ProbeStore;
+  readonly #store: ProbeStore;
   #view: ProbeView | null = null;
   #run: ProbeRun | null = null;
   #isStopped = false;
@@ -53,7 +53,7 @@ export class ProbeHost {
 
   constructor(options: ProbeHostOptions) {
     this.#options = options;
-    this.#kept = new ProbeStore(options.runtime.disk, options.directory);
+    this.#store = new ProbeStore(options.runtime.disk, options.directory);
   }
 
   handlers(): Pick<EndpointHandlers, ProbeEndpoint> {
@@ -63,8 +63,8 @@ export class ProbeHost {
         await this.stop();
         return null;
       },
-      'probe.list': () => ({ current: this.#view?.isOver === false ? this.#view : null, probes: this.#kept.list() }),
-      'probe.get': ({ probeId }) => this.#kept.read(probeId).report,
+      'probe.list': () => ({ current: this.#view?.isOver === false ? this.#view : null, probes: this.#store.list() }),
+      'probe.get': ({ probeId }) => this.#store.read(probeId).report,
       'probe.report': ({ probeId, form, index }) => this.#report(probeId, form, index ?? null),
     };
   }
@@ -128,7 +128,7 @@ export class ProbeHost {
         world,
         plan,
         promise,
-        keep: (run) => this.#kept.keepRun({ ...run, runId: probeTrialRunId(probeId, count++) }),
+        keep: (run) => this.#store.keepRun({ ...run, runId: probeTrialRunId(probeId, count++) }),
       });
       const run = new ProbeRun({
         world,
@@ -146,7 +146,7 @@ export class ProbeHost {
       });
       this.#run = run;
       if (this.#isStopped) run.abort();
-      this.#kept.keep(probeId, { report: await run.run(), plan, partitions });
+      this.#store.keep(probeId, { report: await run.run(), plan, partitions });
     } finally {
       this.#run = null;
       await close();
@@ -154,9 +154,9 @@ export class ProbeHost {
   }
 
   /** Updates the view. Pushes are throttled, because a program may print thousands of lines per second. */
-  #updateView(news: Partial<ProbeView>): void {
+  #updateView(changes: Partial<ProbeView>): void {
     if (this.#view === null) return;
-    this.#view = { ...this.#view, ...news };
+    this.#view = { ...this.#view, ...changes };
     const { clock } = this.#options.runtime;
     if (this.#view.isOver) return this.#push();
     this.#nextPush ??= clock.at(clock.monotonicMs() + pushMs, () => this.#push());
@@ -173,7 +173,7 @@ export class ProbeHost {
     form: 'html' | 'json' | 'drill',
     index: number | null,
   ): { readonly fileName: string; readonly text: string } {
-    const { report, plan: saved, partitions } = this.#kept.read(probeId);
+    const { report, plan: saved, partitions } = this.#store.read(probeId);
     // Fill in defaults, because a plan saved by an earlier version lacks the newer settings.
     const plan = { ...createProgramPlan(saved.name, saved), ...saved };
     switch (form) {

@@ -22,7 +22,7 @@ import { buildFindings, hasWeakAcks } from './explain.ts';
 import { listProbeTrials } from './moments.ts';
 import { findFirstCommit } from '../program/observed-commits.ts';
 import { buildRecordStory } from './record-story.ts';
-import { whyNotDisturbed, whyUndecided } from './untried.ts';
+import { explainNoFaultInjected, explainInconclusiveProbe } from './untried.ts';
 
 export type ProbeRunOptions = {
   readonly world: ProbeEnvironment;
@@ -58,7 +58,7 @@ type Trial = { readonly attempts: readonly ProgramTrialResult[]; readonly result
  */
 const hintLinesMax = 30;
 
-class TimeOver extends Error {}
+class ProbeAborted extends Error {}
 
 export class ProbeRun {
   readonly #options: ProbeRunOptions;
@@ -68,10 +68,10 @@ export class ProbeRun {
   readonly #firstLines: string[] = [];
   #isAborted = false;
   /** A summary of the requests that the program sent before any fault was injected. */
-  #conversation: readonly ApiUsageSummary[] = [];
+  #apiUsage: readonly ApiUsageSummary[] = [];
   /** All trials that apply to this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];
-  #left: readonly ProbeMoment[] = [];
+  #remainingTrials: readonly ProbeMoment[] = [];
   /**
    * Whether the program was seen to recover records after a crash even though it had already committed their offsets.
    * For example, it may save its input in a database table before committing.
@@ -91,7 +91,7 @@ export class ProbeRun {
         onOutput?.(instance, text, kind);
       },
       onPoll: (program) => {
-        if (this.#isAborted) throw new TimeOver();
+        if (this.#isAborted) throw new ProbeAborted();
         options.observer?.poll(program);
       },
     });
@@ -110,7 +110,7 @@ export class ProbeRun {
       await this.#observe();
       await this.#tryAll();
     } catch (error) {
-      if (!(error instanceof TimeOver)) failure = messageOf(error);
+      if (!(error instanceof ProbeAborted)) failure = messageOf(error);
     }
     await this.#program.stop();
     return this.#report(startedWallMs, failure);
@@ -121,7 +121,7 @@ export class ProbeRun {
     const program = this.#program;
     this.#reportProgress(0, 0, 'starting the program');
     const { irregularity } = await program.start(() => this.#reportProgress(0, 0, 'observing the program'));
-    this.#conversation = program.conversation.steps(program.workingMs);
+    this.#apiUsage = program.conversation.steps(program.workingMs);
     if (irregularity !== null) {
       throw new ProgramNotReadyError(
         `the program is too irregular to judge: ${irregularity}`,
@@ -129,34 +129,38 @@ export class ProbeRun {
       );
     }
     this.#possibleMoments = listProbeTrials({
-      steps: this.#conversation,
+      steps: this.#apiUsage,
       promise,
       canFreeze: world.programs.canFreeze,
       hasWeakAcks: hasWeakAcks(this.#producers),
     });
-    this.#left = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
+    this.#remainingTrials = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
   }
 
   async #tryAll(): Promise<void> {
-    for (let [moment] = this.#left; moment !== undefined && this.#hasTime; [moment] = this.#left) {
+    for (
+      let [moment] = this.#remainingTrials;
+      moment !== undefined && this.#hasTime;
+      [moment] = this.#remainingTrials
+    ) {
       const { length } = this.#trials;
-      this.#reportProgress(length, length + this.#left.length, describeProbeTrial(moment));
+      this.#reportProgress(length, length + this.#remainingTrials.length, describeProbeTrial(moment));
       const trial = await this.#try(moment);
       this.#trials.push(trial);
-      this.#left = this.#left.slice(1);
+      this.#remainingTrials = this.#remainingTrials.slice(1);
       this.#options.onResult?.(trial.result);
       if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
         throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
       }
       // If the program commits before it writes its output, the probe must find out whether that loses records. Run the
       // trial for this even if the user did not select it.
-      if (this.#left.length === 0 && this.#isOrderOpen) this.#left = this.#untriedOrderTest();
+      if (this.#remainingTrials.length === 0 && this.#isOrderOpen) this.#remainingTrials = this.#untriedOrderTest();
     }
   }
 
   async #try(moment: ProbeMoment): Promise<Trial> {
     const startMs = this.#elapsedMs;
-    const isAtStart = this.#conversation.find(({ api }) => api === moment.api)?.phase === 'start';
+    const isAtStart = this.#apiUsage.find(({ api }) => api === moment.api)?.phase === 'start';
     const attempts: ProgramTrialResult[] = [];
     this.#options.observer?.trying();
     while (needsAnotherAttempt(moment, attempts, this.#context)) {
@@ -193,7 +197,7 @@ export class ProbeRun {
    * If the program's committed offsets move backwards, returns a reason for an undecided verdict. Such commits make a
    * loss possible, but do not prove one. Returns null if there are none or they are harmless.
    */
-  get #orderDoubt(): string | null {
+  get #backwardCommitsReason(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
     if (isHarmless || this.#program.baseline?.commitsOutOfOrder !== true) return null;
     return 'its committed offsets move backwards, so a worker may commit past a record that another has not finished';
@@ -241,10 +245,10 @@ export class ProbeRun {
     // Report early commits only after a kill has tested them, because the program may turn out to recover such records
     // after a restart.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
-    const coverage = { results: moments, left: this.#left, isAborted: this.#isAborted };
-    const failure = error ?? whyNotDisturbed({ ...coverage, only, heard: this.#possibleMoments });
-    const gap = whyUndecided({ ...coverage, promise, isSelection: only !== null });
-    const undecided = failure === null ? (gap ?? this.#orderDoubt) : null;
+    const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
+    const failure = error ?? explainNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });
+    const gap = explainInconclusiveProbe({ ...coverage, promise, isSelection: only !== null });
+    const undecided = failure === null ? (gap ?? this.#backwardCommitsReason) : null;
     const outcome = findings.length > 0 ? 'broken' : failure === null && undecided === null ? 'passed' : 'undecided';
     return {
       command: plan.command,
@@ -261,9 +265,9 @@ export class ProbeRun {
       failure,
       startedWallMs,
       elapsedMs: Math.round(this.#elapsedMs),
-      conversation: this.#conversation,
+      conversation: this.#apiUsage,
       moments,
-      notTried: this.#left,
+      notTried: this.#remainingTrials,
       findings,
     };
   }

@@ -16,7 +16,9 @@ const address = { host: '127.0.0.1', port: 9092 };
  * Runs `createProbeTopics` against a fake broker whose topic `orders` has two partitions. The callback provides the
  * ListOffsets result for partition 1.
  */
-async function probed(answer: (atMs: number) => { readonly errorCode: number; readonly offset: number }) {
+async function prepareTopics(
+  listOffsetsResult: (atMs: number) => { readonly errorCode: number; readonly offset: number },
+) {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock, network } = world.runtimeFor(1);
   const features = () => ({ supported: [], finalized: [], finalizedEpoch: -1 });
@@ -44,7 +46,7 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
             name: 'orders',
             partitions: [
               { partitionIndex: 0, errorCode: ErrorCode.NONE, offset: 0 },
-              { partitionIndex: 1, ...answer(world.nowMs) },
+              { partitionIndex: 1, ...listOffsetsResult(world.nowMs) },
             ],
           },
         ],
@@ -59,18 +61,18 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
 }
 
 test("rejects a topic if a partition's end offset cannot be read", async () => {
-  const answer = { errorCode: ErrorCode.KAFKA_STORAGE_ERROR, offset: -1 };
-  await expect(probed(() => answer)).rejects.toThrow(
+  const listOffsetsResult = { errorCode: ErrorCode.KAFKA_STORAGE_ERROR, offset: -1 };
+  await expect(prepareTopics(() => listOffsetsResult)).rejects.toThrow(
     'orders-1 may have records: its leader returns KAFKA_STORAGE_ERROR',
   );
 });
 
 test('retries while a newly elected leader cannot report its end offset', async () => {
   const startMs = new SimulatedWorld({ seed: 1 }).nowMs;
-  const answer = (atMs: number, offset: number) =>
+  const listOffsetsResult = (atMs: number, offset: number) =>
     atMs < startMs + 1000
       ? { errorCode: ErrorCode.OFFSET_NOT_AVAILABLE, offset: -1 }
       : { errorCode: ErrorCode.NONE, offset };
-  await probed((atMs) => answer(atMs, 0));
-  await expect(probed((atMs) => answer(atMs, 5))).rejects.toThrow('orders has records');
+  await prepareTopics((atMs) => listOffsetsResult(atMs, 0));
+  await expect(prepareTopics((atMs) => listOffsetsResult(atMs, 5))).rejects.toThrow('orders has records');
 });

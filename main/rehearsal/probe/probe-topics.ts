@@ -46,10 +46,10 @@ export async function createProbeTopics(
     // Query the cluster directly, because the view may not yet show recent writes.
     await client.refresh(names);
     const known = client.topics().filter(({ name }) => names.includes(name));
-    const places = known.flatMap(({ name: topic, partitions: all }) =>
+    const topicPartitions = known.flatMap(({ name: topic, partitions: all }) =>
       all.map((_, partition) => ({ topic, partition })),
     );
-    await requireUnused(client, runtime.clock, places);
+    await requireUnused(client, runtime.clock, topicPartitions);
     for (const name of names.filter((each) => client.topic(each) === null)) {
       const plan = { name, partitions, replicationFactor, leadBy: null, without: null, configs };
       await createTopic(client, name, plan, null);
@@ -63,14 +63,18 @@ export async function createProbeTopics(
 /**
  * Throws if a partition contains records. Also throws if a partition cannot be read, because it might contain records.
  */
-async function requireUnused(client: ClusterClient, clock: Clock, places: readonly TopicPartition[]): Promise<void> {
+async function requireUnused(
+  client: ClusterClient,
+  clock: Clock,
+  topicPartitions: readonly TopicPartition[],
+): Promise<void> {
   let ends: readonly ListedOffset[] = [];
   const isRead = ({ errorCode }: ListedOffset): boolean => errorCode === ErrorCode.NONE;
-  const look = async (): Promise<boolean> => {
-    ends = await listOffsets(client, places, { timestamp: latest });
+  const readEndOffsets = async (): Promise<boolean> => {
+    ends = await listOffsets(client, topicPartitions, { timestamp: latest });
     return ends.every(isRead);
   };
-  await pollUntil(clock, look, listOffsetsTimeoutMs);
+  await pollUntil(clock, readEndOffsets, listOffsetsTimeoutMs);
   const used = ends.find(({ offset }) => offset > 0);
   const advice = 'a probe needs empty input and output topics';
   if (used !== undefined) throw new ClusterError('TOPIC_HAS_RECORDS', `${used.topic} has records`, advice);

@@ -35,7 +35,7 @@ ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(probeVerdictText(report))}</div>`}
 ${storyHtml(report)}
-${conversation.length === 0 ? '' : talkHtml(report)}
+${conversation.length === 0 ? '' : sequenceDiagramHtml(report)}
 ${report.moments.length === 0 ? '' : listHtml(report)}
 ${untriedHtml(report)}`;
   return renderReportPage({ title, kind: 'probe report', style, body });
@@ -64,7 +64,7 @@ function untriedHtml({ notTried }: ProbeReport): string {
 }
 
 /** Renders a sequence diagram, with the program on the left and the cluster on the right. */
-function talkHtml({ conversation, moments }: ProbeReport): string {
+function sequenceDiagramHtml({ conversation, moments }: ProbeReport): string {
   const rows = (phase: ApiUsageSummary['phase']): string =>
     conversation
       .filter((step) => step.phase === phase && moments.some(({ moment }) => moment.api === step.api))

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { whyNotDisturbed, whyUndecided, type ProbeCoverage, type ProbeEvidenceGaps } from './untried.ts';
+import {
+  explainNoFaultInjected,
+  explainInconclusiveProbe,
+  type ProbeCoverage,
+  type ProbeEvidenceGaps,
+} from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
 const nothing: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
@@ -21,9 +26,9 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
 ])('whyNotDisturbed returns the right reason, or null, for %s', (_what, change, reason) => {
-  const told = whyNotDisturbed({ ...nothing, ...change });
-  if (reason === null) expect(told).toBeNull();
-  else expect(told).toMatch(reason);
+  const explanation = explainNoFaultInjected({ ...nothing, ...change });
+  if (reason === null) expect(explanation).toBeNull();
+  else expect(explanation).toMatch(reason);
 });
 
 const join: ProbeMoment = { disturbance: 'join', when: 'before', api: 'OffsetCommit' };
@@ -39,5 +44,7 @@ test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
 ])('whyUndecided returns the right reason, or null, when %s', (_what, change, reason) => {
   const gaps = { results: [passed], left: [], promise: 'at-least-once', isSelection: false, isAborted: false } as const;
-  expect(whyUndecided({ ...gaps, ...change })).toEqual(reason === null ? null : expect.stringMatching(reason));
+  expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
+    reason === null ? null : expect.stringMatching(reason),
+  );
 });

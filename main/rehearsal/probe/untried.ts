@@ -2,7 +2,7 @@
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
-import { isDecisive } from './moments.ts';
+import { isRequiredTrial } from './moments.ts';
 
 export type ProbeCoverage = {
   readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
@@ -14,7 +14,7 @@ export type ProbeCoverage = {
 };
 
 /** Returns the reason why the probe never injected a fault into the program, or null if it injected at least one. */
-export function whyNotDisturbed({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
+export function explainNoFaultInjected({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';
@@ -37,9 +37,15 @@ export type ProbeEvidenceGaps = {
  * Returns why a probe that found no violation is still inconclusive, for example because a required trial did not run.
  * Returns null if its trials are sufficient for a pass.
  */
-export function whyUndecided({ results, left, promise, isSelection, isAborted }: ProbeEvidenceGaps): string | null {
-  const decisive = results.filter(({ moment }) => isDecisive(moment, promise));
-  const missed = left.filter((moment) => isSelection || isDecisive(moment, promise)).length;
+export function explainInconclusiveProbe({
+  results,
+  left,
+  promise,
+  isSelection,
+  isAborted,
+}: ProbeEvidenceGaps): string | null {
+  const decisive = results.filter(({ moment }) => isRequiredTrial(moment, promise));
+  const missed = left.filter((moment) => isSelection || isRequiredTrial(moment, promise)).length;
   if (missed > 0) {
     const count = `${missed} ${isSelection ? 'selected' : 'decisive'} ${missed === 1 ? 'moment' : 'moments'}`;
     return isAborted ? `it was stopped with ${count} left` : `time ran out with ${count} left (increase --for)`;
@@ -48,8 +54,8 @@ export function whyUndecided({ results, left, promise, isSelection, isAborted }:
   const open = results.find(({ moment, outcome }) => {
     // An inconclusive trial, such as one with a stall that did not recur, prevents a pass only if it is required or the
     // user selected it.
-    if (outcome === 'undecided') return isSelection || isDecisive(moment, promise);
-    return outcome === 'not reached' && isDecisive(moment, promise);
+    if (outcome === 'undecided') return isSelection || isRequiredTrial(moment, promise);
+    return outcome === 'not reached' && isRequiredTrial(moment, promise);
   });
   if (open === undefined) return null;
   return `"${describeProbeTrial(open.moment)}" ${open.outcome === 'undecided' ? `gave no evidence: ${open.note}` : 'was not reached'}`;

@@ -1,18 +1,24 @@
 import { expect, test } from 'vitest';
-import { chooseControls, commitsOutOfOrder, findEarlyCommits, learnPatterns, measureTimes } from './baseline.ts';
+import {
+  chooseRecordsToResend,
+  commitsOutOfOrder,
+  findEarlyCommits,
+  learnOutputPatterns,
+  measureTimes,
+} from './baseline.ts';
 import { commit, record } from './evidence.test-kit.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
-import { derivePatience } from './patience.ts';
+import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
 test('chooseControls resends records only if the number of outputs varies between input records', () => {
-  expect(chooseControls([record(1, one), record(2, one)])).toEqual([]);
-  expect(chooseControls([record(1, one), record(2, [])])).toHaveLength(2);
+  expect(chooseRecordsToResend([record(1, one), record(2, one)])).toEqual([]);
+  expect(chooseRecordsToResend([record(1, one), record(2, [])])).toHaveLength(2);
 });
 
 test('learnPatterns accepts a filtering program if resent records produce the same number of outputs again', () => {
-  const learned = learnPatterns([
+  const learned = learnOutputPatterns([
     record(1, one, { control: record(8, one) }),
     record(2, [], { control: record(9, []) }),
   ]);
@@ -20,12 +26,12 @@ test('learnPatterns accepts a filtering program if resent records produce the sa
 });
 
 test('a program that drops records at random is too irregular to judge', () => {
-  const { irregularity } = learnPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
+  const { irregularity } = learnOutputPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
 test('learnPatterns does not mistake a duplicate at startup for a program that writes two results per record', () => {
-  const learned = learnPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
+  const learned = learnOutputPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
@@ -53,13 +59,13 @@ test('commitsOutOfOrder detects committed offsets that repeatedly move backwards
 });
 
 test('a slow program start extends every time limit that includes a restart', () => {
-  const patience = derivePatience(measureTimes([record(1, one)], [], 18_000));
+  const patience = deriveProgramTimeouts(measureTimes([record(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
 test('a write is held for longer than the commit interval if the program commits on a timer', () => {
   const overtakeMs = (committedMs: number): number =>
-    derivePatience(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
+    deriveProgramTimeouts(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
 });

@@ -34,7 +34,7 @@ const earlyCommitsMin = 2;
  * Chooses input records to send again, in order to check that the program's output is repeatable. Records are grouped
  * by their number of outputs per topic, and a few are taken from each group. Returns none if there is only one group.
  */
-export function chooseControls(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
+export function chooseRecordsToResend(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
   if (patterns.length <= 1) return [];
   return patterns.flatMap((pattern) =>
@@ -46,7 +46,7 @@ export function chooseControls(records: readonly RecordEvidence[]): readonly Rec
  * Learns how many outputs per topic an input record normally produces. Each distinct set of counts is one "pattern". If
  * a resent record produced different output, `irregularity` describes it, and missing output then proves no loss.
  */
-export function learnPatterns(records: readonly RecordEvidence[]): {
+export function learnOutputPatterns(records: readonly RecordEvidence[]): {
   readonly patterns: readonly ResultCounts[];
   readonly irregularity: string | null;
 } {
@@ -115,9 +115,9 @@ export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
     // Skip share group acknowledgements, which may legitimately arrive in any order.
     if (firstOffset > 0) continue;
-    const place = `${group} ${topic} ${partition}`;
-    if (offset < (latest.get(place) ?? 0)) regressions += 1;
-    latest.set(place, offset);
+    const partitionKey = `${group} ${topic} ${partition}`;
+    if (offset < (latest.get(partitionKey) ?? 0)) regressions += 1;
+    latest.set(partitionKey, offset);
   }
   return regressions >= earlyCommitsMin;
 }

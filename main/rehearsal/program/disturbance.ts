@@ -9,7 +9,7 @@ import { exitText } from './instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { InputRecord } from './record-feed.ts';
 
-export type Strike = {
+export type InjectedFault = {
   /** The wall-clock time at which the fault hit the program. */
   readonly atMs: number;
   /** Set if the fault did not have its intended effect. It gives the reason. */
@@ -20,7 +20,7 @@ export type Strike = {
   readonly exposed?: readonly InputRecord[];
 };
 
-type Effect = Omit<Strike, 'atMs'>;
+type Effect = Omit<InjectedFault, 'atMs'>;
 
 const lateMs = 3000;
 /** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
@@ -55,7 +55,7 @@ export async function injectDisturbance(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,
-): Promise<Strike | null> {
+): Promise<InjectedFault | null> {
   const { disturbance, api } = moment;
   if (disturbance === 'poison') return poison(program);
   if (disturbance === 'error' || disturbance === 'fatal') {
@@ -188,7 +188,7 @@ async function refuse(program: ProgramUnderTest, holds: BrokerFaults): Promise<v
   await holds.end('drop');
 }
 
-async function failRequest(program: ProgramUnderTest, api: string, code: string): Promise<Strike | null> {
+async function failRequest(program: ProgramUnderTest, api: string, code: string): Promise<InjectedFault | null> {
   const faults = new BrokerFaults(program);
   await faults.addToAll((brokerId) => ({ kind: 'error', brokerId, api, code, count: 1 }));
   const hasFailed = await awaitRequest(program, () => faults.hasEnded);
@@ -235,19 +235,19 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
  * Writes a record that no program can parse, followed by ordinary records. If the program gets stuck on it, the probe
  * commits past the record for the program. Being stuck loses no data, so it is reported as a note and not as a failure.
  */
-async function poison(program: ProgramUnderTest): Promise<Strike | null> {
+async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
   const { feed, ledger, instances, positions, patience, times } = program;
-  const [place] = feed.partitions;
+  const [inputPartition] = feed.partitions;
   // Let the program finish all earlier records first. If the probe has to commit past the malformed record, that commit
   // would skip them too.
-  if (place === undefined || !(await program.drain())) return null;
+  if (inputPartition === undefined || !(await program.drain())) return null;
   const settled = new Set(program.settledRecords);
   ledger.exclude(ledger.records.filter((record) => !settled.has(record)));
   const { ended } = instances;
   const atMs = program.world.runtime.clock.wallMs();
-  const offset = await feed.writeMalformed(place);
+  const offset = await feed.writeMalformed(inputPartition);
   if (offset === null) return null;
-  const position = { ...place, offset };
+  const position = { ...inputPartition, offset };
   feed.flow();
   const isBlocked = (): boolean => instances.ended - ended >= poisonExitsMax;
   await program.pollUntil(() => positions.isPast(position) || isBlocked(), patience.reachMs + 2 * times.startMs);

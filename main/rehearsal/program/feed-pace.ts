@@ -25,9 +25,9 @@ export const slowPaceMs = 400;
  */
 const starvedPeriods = 5;
 
-export function countRecordsToWrite(place: InputPartition, input: FeedPaceInput): number {
+export function countRecordsToWrite(inputPartition: InputPartition, input: FeedPaceInput): number {
   const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
-  const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(place));
+  const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(inputPartition));
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowPaceMs ? 1 : burst;
   if (backlog <= size) return size;

@@ -44,7 +44,7 @@ const shortLivesMax = 6;
 export class ProgramInstances {
   readonly #options: ProgramInstancesOptions;
   readonly #all: Instance[] = [];
-  #shortLives = 0;
+  #quickExits = 0;
   #isOver = false;
   /** Counts the calls of `kill`. A scheduled restart is cancelled if this has changed in the meantime. */
   #kills = 0;
@@ -70,7 +70,7 @@ export class ProgramInstances {
 
   /** Whether the program keeps exiting soon after it starts. */
   get isCrashLooping(): boolean {
-    return this.#shortLives >= shortLivesMax;
+    return this.#quickExits >= shortLivesMax;
   }
 
   /** The number of the running instance that started last, or 1 if none is running. */
@@ -87,8 +87,8 @@ export class ProgramInstances {
     let number = 1;
     while (taken.has(number)) number += 1;
     const program = programs.start(buildCommand(plan.command, plan, valuesOf(number)));
-    let goneNow: () => void = () => undefined;
-    const gone = new Promise<void>((resolve) => (goneNow = resolve));
+    let resolveExited: () => void = () => undefined;
+    const gone = new Promise<void>((resolve) => (resolveExited = resolve));
     const instance: Instance = {
       name,
       number,
@@ -109,7 +109,7 @@ export class ProgramInstances {
     });
     program.onExit((exit) => {
       instance.isGone = true;
-      goneNow();
+      resolveExited();
       this.#onExit(instance, exit);
     });
   }
@@ -117,13 +117,13 @@ export class ProgramInstances {
   /** Sends SIGKILL to all processes and resolves when they have exited. */
   async kill(): Promise<void> {
     this.#kills += 1;
-    this.#shortLives = 0;
-    const there = this.#all.filter(({ isGone }) => !isGone);
-    for (const instance of there) {
+    this.#quickExits = 0;
+    const liveInstances = this.#all.filter(({ isGone }) => !isGone);
+    for (const instance of liveInstances) {
       instance.isUnwanted = true;
       instance.program.signal('SIGKILL');
     }
-    await Promise.all(there.map(({ gone }) => gone));
+    await Promise.all(liveInstances.map(({ gone }) => gone));
     this.killedMs = this.#options.clock.wallMs();
   }
 
@@ -161,8 +161,8 @@ export class ProgramInstances {
   }
 
   #signalAll(name: 'SIGSTOP' | 'SIGCONT'): boolean {
-    const there = this.#all.filter(({ isGone }) => !isGone);
-    return there.map(({ program }) => program.signal(name)).every((isDone) => isDone);
+    const liveInstances = this.#all.filter(({ isGone }) => !isGone);
+    return liveInstances.map(({ program }) => program.signal(name)).every((isDone) => isDone);
   }
 
   #onExit({ name, isUnwanted, startedMs }: Instance, exit: ProgramExit): void {
@@ -172,10 +172,10 @@ export class ProgramInstances {
     this.lastExit = exit;
     onOutput(name, `exited on its own: ${exitText(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
-    this.#shortLives = nowMs - startedMs < shortLifeMs ? this.#shortLives + 1 : 0;
+    this.#quickExits = nowMs - startedMs < shortLifeMs ? this.#quickExits + 1 : 0;
     if (this.#isOver || !plan.restarts || exit.problem !== null) return;
     const kills = this.#kills;
-    clock.at(nowMs + Math.min(restartMsMax, restartMs * 2 ** this.#shortLives), () => void this.#restart(kills));
+    clock.at(nowMs + Math.min(restartMsMax, restartMs * 2 ** this.#quickExits), () => void this.#restart(kills));
   }
 }
 

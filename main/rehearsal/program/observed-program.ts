@@ -5,7 +5,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProgramTimes } from './baseline.ts';
 import type { CommittedPositions } from './committed-positions.ts';
 import type { ProgramInstances } from './instances.ts';
-import type { Patience } from './patience.ts';
+import type { ProgramTimeouts } from './patience.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import type { RecordFeed } from './record-feed.ts';
 import type { RecordLedger } from './record-ledger.ts';
@@ -24,7 +24,7 @@ export type ObservedProgram = {
   readonly positions: CommittedPositions;
   readonly ledger: RecordLedger;
   readonly isConnected: boolean;
-  readonly patience: Patience;
+  readonly patience: ProgramTimeouts;
   readonly lateResultMs: number;
   times: ProgramTimes;
   waitFor(isMet: Condition, progress?: () => unknown, limitMs?: number): Promise<boolean>;

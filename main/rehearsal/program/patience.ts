@@ -3,7 +3,7 @@
 
 import type { ProgramTimes } from './baseline.ts';
 
-export type Patience = {
+export type ProgramTimeouts = {
   /**
    * The program counts as stalled after this long without progress. The value exceeds Kafka's default session timeout
    * of 45 s.
@@ -34,7 +34,7 @@ const usualCommitIntervalMs = 5000;
 /** The longest time that a Produce request is held. The request must be released before the client gives up on it. */
 const overtakeMsMax = 45_000;
 
-export function derivePatience({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): Patience {
+export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): ProgramTimeouts {
   const commitIntervalMs = commitDelayMs < timerCommitFromMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
   const workMs = 3 * handlingMs + 2 * commitDelayMs;
   return {

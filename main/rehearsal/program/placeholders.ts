@@ -17,7 +17,7 @@ const variableOf = (name: string): string => `HIGHWATER_${name.toUpperCase()}`;
 
 /** Fills a record template. Unknown placeholders stay unchanged. */
 export function fillPlaceholders(text: string, values: PlaceholderValues): string {
-  return text.replace(/\{(\w+)\}/g, (whole, name: string) => valueOf(values, name) ?? whole);
+  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => valueOf(values, name) ?? placeholder);
 }
 
 /** Whether one of the plan's commands or environment variables needs the address of a schema registry. */
@@ -37,7 +37,7 @@ export function buildCommand(
   values: PlaceholderValues,
 ): ProgramCommand {
   const fill = (text: string): string =>
-    text.replace(commandPlaceholder, (whole, name: string) => valueOf(values, name) ?? whole);
+    text.replace(commandPlaceholder, (placeholder, name: string) => valueOf(values, name) ?? placeholder);
   const env = Object.fromEntries([
     ...Object.entries(plan.env).map(([name, value]) => [name, fill(value)] as const),
     ...Object.entries(values).map(([name, value]) => [variableOf(name), value] as const),
@@ -55,9 +55,9 @@ function isShellScript(command: readonly string[], index: number): boolean {
 }
 
 function fillScript(script: string, values: PlaceholderValues): string {
-  return script.replace(commandPlaceholder, (whole, name: string, position: number) => {
+  return script.replace(commandPlaceholder, (placeholder, name: string, position: number) => {
     const value = valueOf(values, name);
-    if (value === undefined || plainValue.test(value)) return value ?? whole;
+    if (value === undefined || plainValue.test(value)) return value ?? placeholder;
     const reference = `\${${variableOf(name)}}`;
     const quote = openQuoteOf(script.slice(0, position));
     if (quote === '"') return reference;
@@ -87,9 +87,9 @@ function openQuoteOf(script: string): string | null {
 function fillCmdCommand({ command, env, directory }: ProgramCommand, values: PlaceholderValues): ProgramCommand {
   const escaped: Record<string, string> = {};
   const fill = (line: string): string =>
-    line.replace(commandPlaceholder, (whole, name: string, position: number) => {
+    line.replace(commandPlaceholder, (placeholder, name: string, position: number) => {
       const value = valueOf(values, name);
-      if (value === undefined || plainValue.test(value)) return value ?? whole;
+      if (value === undefined || plainValue.test(value)) return value ?? placeholder;
       const variable = `${variableOf(name)}_ESCAPED`;
       // Escape the value by the rules of Windows command lines, in which a backslash is special only before a quote.
       escaped[variable] = value.replace(/(\\*)"/g, '$1$1\\"').replace(/(\\+)$/, '$1$1');

@@ -13,7 +13,7 @@ import type { OutcomeCounts } from './judge.ts';
 import { findProgramGroups, listGroupMembers, removeGroupMembers } from './members.ts';
 import { explainNotReady, ProgramNotReadyError } from './not-ready.ts';
 import type { Condition, ObservedProgram } from './observed-program.ts';
-import { assumedTimes, derivePatience, type Patience } from './patience.ts';
+import { assumedTimes, deriveProgramTimeouts, type ProgramTimeouts } from './patience.ts';
 import { ProgramIo } from './program-io.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, probeClientId } from './record-feed.ts';
@@ -21,7 +21,7 @@ import type { InputPartition, InputRecord, RecordFeed } from './record-feed.ts';
 import { RecordLedger } from './record-ledger.ts';
 import { RequestLog } from './request-log.ts';
 import type { ProgramResults } from './results.ts';
-import { awaitVerdicts } from './settling.ts';
+import { waitUntilRecordsJudged } from './settling.ts';
 import { observeUndisturbed, type Baseline } from './undisturbed-run.ts';
 
 export type ProbeEnvironment = Pick<
@@ -91,7 +91,7 @@ export class ProgramUnderTest implements ObservedProgram {
       world,
       plan,
       client,
-      countToWrite: (place) => this.#countToWrite(place),
+      countToWrite: (inputPartition) => this.#countToWrite(inputPartition),
       onOutput,
       beforeRestart: () => this.endSessions(),
     });
@@ -114,8 +114,8 @@ export class ProgramUnderTest implements ObservedProgram {
     return this.conversation.lastRequestMs > this.instances.startedMs;
   }
 
-  get patience(): Patience {
-    return derivePatience(this.times);
+  get patience(): ProgramTimeouts {
+    return deriveProgramTimeouts(this.times);
   }
 
   /** How long to keep waiting for a record's output after the program has committed or moved past the record. */
@@ -208,12 +208,12 @@ export class ProgramUnderTest implements ObservedProgram {
     await this.feed.pause();
     const { records, rules } = this.ledger;
     this.settledRecords = records;
-    if (!(await awaitVerdicts(this, records, limitMs))) return false;
+    if (!(await waitUntilRecordsJudged(this, records, limitMs))) return false;
     if (!rules.countsDuplicates) return true;
     const isQuiet = (): boolean =>
       !this.conversation.isWriting && this.#wallMs - this.results.lastSeenMs > quietMs + 2 * this.times.paceMs;
     await this.pollUntil(isQuiet, this.patience.reachMs);
-    return awaitVerdicts(this, records, limitMs);
+    return waitUntilRecordsJudged(this, records, limitMs);
   }
 
   /**
@@ -273,9 +273,9 @@ export class ProgramUnderTest implements ObservedProgram {
     return Math.min(countedPollMsMax, this.#nowMs - startMs);
   }
 
-  #countToWrite(place: InputPartition): number {
+  #countToWrite(inputPartition: InputPartition): number {
     const { results, ledger } = this;
-    return countRecordsToWrite(place, {
+    return countRecordsToWrite(inputPartition, {
       records: [...this.feed.records.values()],
       isReached: (record) =>
         results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),

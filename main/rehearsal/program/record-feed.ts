@@ -35,7 +35,7 @@ export type RecordFeedOptions = {
   readonly plan: ProgramPlan;
   readonly commands: HelperCommands;
   /** Returns how many records the partition may get now. */
-  readonly countToWrite: (place: InputPartition) => number;
+  readonly countToWrite: (inputPartition: InputPartition) => number;
 };
 
 /** The client id that the probe itself uses. It is exempt from faults (see core/own-clients.ts). */
@@ -45,13 +45,18 @@ const everyMs = 120;
 /** Neither UTF-8 nor JSON, and without the framing of a schema registry. */
 const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 /** Compression is off because not every client supports every codec. */
-const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
+const producerOverrides = {
+  requestTimeoutMs: 1500,
+  deliveryTimeoutMs: 30_000,
+  lingerMs: 0,
+  compressionType: 'none',
+} as const;
 const sendTimeoutMs = 15_000;
 /**
  * `send` commands normally run one at a time. The next one may start once the current one has run for this long,
  * because it may be waiting for a frozen process.
  */
-const sendPatienceMs = 2000;
+const sendOverlapAfterMs = 2000;
 
 /** Identifies a record's partition among all input topics. */
 export const inputPartitionName = ({ topic, partition }: InputPartition): string => `${topic}-${partition}`;
@@ -84,7 +89,7 @@ export class RecordFeed {
     const { runtime, bootstrap } = options;
     const base = findProducerPreset('durable')?.settings;
     if (base === undefined) throw new Error('there is no preset "durable"');
-    const settings = { ...base, ...own };
+    const settings = { ...base, ...producerOverrides };
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: probeClientId, settings });
   }
 
@@ -157,9 +162,9 @@ export class RecordFeed {
   }
 
   /** Writes a record that no program can parse. Resolves with its offset, or null if it was not acknowledged. */
-  writeMalformed(place: InputPartition): Promise<number | null> {
+  writeMalformed(inputPartition: InputPartition): Promise<number | null> {
     return new Promise((resolve) => {
-      this.#producer.send({ ...place, key: Buffer.from('malformed'), value: malformedValue }, (outcome) =>
+      this.#producer.send({ ...inputPartition, key: Buffer.from('malformed'), value: malformedValue }, (outcome) =>
         resolve(outcome.type === 'acknowledged' ? outcome.offset : null),
       );
     });
@@ -179,12 +184,12 @@ export class RecordFeed {
   }
 
   #supply(): void {
-    const place = this.partitions[this.#turn++ % this.partitions.length];
-    if (place === undefined) return;
+    const inputPartition = this.partitions[this.#turn++ % this.partitions.length];
+    if (inputPartition === undefined) return;
     const { plan, countToWrite } = this.#options;
-    const count = countToWrite(place);
-    if (plan.send === null) for (let written = 0; written < count; written++) this.#write(place, null);
-    else if (count > 0) this.#send(plan.send, place, null);
+    const count = countToWrite(inputPartition);
+    if (plan.send === null) for (let written = 0; written < count; written++) this.#write(inputPartition, null);
+    else if (count > 0) this.#send(plan.send, inputPartition, null);
   }
 
   #createRecord({ topic, partition }: InputPartition, repeatedNumber: number | null): InputRecord {
@@ -197,23 +202,23 @@ export class RecordFeed {
     return record;
   }
 
-  #write(place: InputPartition, number: number | null): InputRecord | null {
-    const encode = this.#encoders.get(place.topic);
+  #write(inputPartition: InputPartition, number: number | null): InputRecord | null {
+    const encode = this.#encoders.get(inputPartition.topic);
     if (encode === undefined) return null;
-    const record = this.#createRecord(place, number);
+    const record = this.#createRecord(inputPartition, number);
     const encoded = encode(record);
     this.records.set(record.id, record);
-    this.#producer.send({ ...place, ...encoded }, (outcome) => {
+    this.#producer.send({ ...inputPartition, ...encoded }, (outcome) => {
       if (outcome.type === 'acknowledged') record.offset = outcome.offset;
     });
     return record;
   }
 
-  #send(command: readonly string[], place: InputPartition, number: number | null): InputRecord | null {
+  #send(command: readonly string[], inputPartition: InputPartition, number: number | null): InputRecord | null {
     const { plan, commands, runtime } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
-    if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendPatienceMs)) return null;
-    const record = this.#createRecord(place, number);
+    if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendOverlapAfterMs)) return null;
+    const record = this.#createRecord(inputPartition, number);
     const { key, value } = recordTexts(plan, record);
     const values = { id: record.id, number: String(record.number), key, record: value };
     const sending = commands.run(command, sendTimeoutMs, values).then(({ failure, isMissing }) => {

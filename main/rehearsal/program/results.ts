@@ -132,10 +132,10 @@ export class ProgramResults {
     const topics = [...this.#topics];
     const findEnds = async () => {
       await client.refresh(topics);
-      const places = topics.flatMap((topic) =>
+      const topicPartitions = topics.flatMap((topic) =>
         (client.topic(topic)?.partitions ?? []).map((_, partition) => ({ topic, partition })),
       );
-      return listOffsets(client, places, { timestamp: latest });
+      return listOffsets(client, topicPartitions, { timestamp: latest });
     };
     const ends = await findEnds().catch(() => null);
     if (ends === null) return false;

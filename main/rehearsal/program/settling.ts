@@ -17,7 +17,7 @@ const fillerMax = 32;
  * Waits until every record can be judged, and resends records as control copies where that is needed. Returns false if
  * the program stalls.
  */
-export async function awaitVerdicts(
+export async function waitUntilRecordsJudged(
   program: ObservedProgram,
   records: readonly InputRecord[],
   limitMs?: number,
@@ -29,7 +29,7 @@ export async function awaitVerdicts(
     const open = records.filter((record) => !('expected' in ledger.judge(record)));
     if (open.length === 0) return true;
     const uncontrolled = open.filter((record) => ledger.judge(record).state === 'needs control');
-    if (!(await sendControls(program, uncontrolled))) return false;
+    if (!(await sendControlCopies(program, uncontrolled))) return false;
     if (!(await awaitFinished(program, () => open.flatMap(findAwaited), limitMs))) return false;
   }
 }
@@ -38,7 +38,7 @@ export async function awaitVerdicts(
  * Resends each record as a control copy: the same record number under a new id. Returns false if a copy is not
  * acknowledged in time.
  */
-export async function sendControls(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
+export async function sendControlCopies(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
   for (const record of records) {
     const isSent = await program.waitFor(async () => {
       const control = await program.feed.writeOne(record, record.number);
@@ -102,8 +102,8 @@ function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[],
     if (progress !== seen || isRestarting) [seen, sinceMs, factor] = [progress, nowMs, 1];
     if (nowMs - sinceMs < factor * program.patience.idleMs) return;
     const count = program.times.paceMs > slowPaceMs ? 1 : Math.min(fillerMax, factor);
-    for (const place of new Map(stuck.map((record) => [inputPartitionName(record), record])).values()) {
-      for (let written = 0; written < count; written++) await program.feed.writeOne(place, null);
+    for (const inputPartition of new Map(stuck.map((record) => [inputPartitionName(record), record])).values()) {
+      for (let written = 0; written < count; written++) await program.feed.writeOne(inputPartition, null);
     }
     [sinceMs, factor] = [clock.monotonicMs(), 2 * factor];
   };

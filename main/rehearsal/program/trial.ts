@@ -63,16 +63,16 @@ export async function runTrial(
   // A program may legitimately stop after a fatal error. In that case, wait only briefly for it to recover, and do not
   // count a stall.
   const mayStop = moment.disturbance === 'fatal';
-  const isBack = await program.recover(mayStop ? program.patience.silenceMs : undefined);
-  const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
+  const hasResumed = await program.recover(mayStop ? program.patience.silenceMs : undefined);
+  const lastWords = hasResumed ? null : (instances.lastLines.at(-1) ?? null);
   const wasStarting = !program.isConnected && instances.running > 0;
-  let isHealthy = isBack;
+  let isHealthy = hasResumed;
   // Restart the program if it stalled or has several processes, so that the trial ends with one working process.
-  if (!isBack || instances.running > 1) {
+  if (!hasResumed || instances.running > 1) {
     await program.restart();
     isHealthy = await program.recover();
   }
-  const stoodStill = !isBack && isHealthy && !mayStop && !wasStarting;
+  const stoodStill = !hasResumed && isHealthy && !mayStop && !wasStarting;
   const count = ledger.endTrial(program.settledRecords);
   // Wait for late retries before counting a record as lost. A killed program cannot retry, so skip the wait after a
   // kill, unless the program tracks its progress outside Kafka's committed offsets.
@@ -93,7 +93,7 @@ export async function runTrial(
     stoodStill,
     isHealthy,
     doubt: isHealthy ? (strike?.doubt ?? null) : 'the program did not resume, even after a restart',
-    note: strike?.note ?? (!isBack && mayStop ? 'it stopped until it was restarted' : null),
+    note: strike?.note ?? (!hasResumed && mayStop ? 'it stopped until it was restarted' : null),
     hasRecoveredCommitted,
     ended: instances.ended - ended,
     lastWords,

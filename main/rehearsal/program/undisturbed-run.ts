@@ -1,17 +1,17 @@
 // Observes a program without faults, to learn what its normal results and times are.
 
 import {
-  chooseControls,
+  chooseRecordsToResend,
   commitsOutOfOrder,
   findEarlyCommits,
-  learnPatterns,
+  learnOutputPatterns,
   measureTimes,
   type EarlyCommit,
 } from './baseline.ts';
 import type { ResultCounts } from './judge.ts';
 import type { ObservedProgram } from './observed-program.ts';
 import type { InputRecord } from './record-feed.ts';
-import { awaitFinished, sendControls } from './settling.ts';
+import { awaitFinished, sendControlCopies } from './settling.ts';
 
 export type Baseline = {
   readonly records: readonly InputRecord[];
@@ -67,14 +67,14 @@ export async function observeUndisturbed(program: ObservedProgram, startMs: numb
     awaitFinished(program, () => some.filter((record) => !ledger.isFinished(record)));
   const evidence = () => records.map((record) => ledger.evidence(record));
   if (!(await finish(records))) return null;
-  const chosen = new Set(chooseControls(evidence()).map(({ id }) => id));
+  const chosen = new Set(chooseRecordsToResend(evidence()).map(({ id }) => id));
   const controlled = records.filter(({ id }) => chosen.has(id));
-  if (!(await sendControls(program, controlled))) return null;
+  if (!(await sendControlCopies(program, controlled))) return null;
   if (!(await finish(controlled.flatMap((record) => ledger.controlOf(record) ?? [])))) return null;
 
   program.times = measureTimes(evidence(), conversation.commits, startMs);
   return {
-    ...learnPatterns(evidence()),
+    ...learnOutputPatterns(evidence()),
     records,
     earlyCommits: findEarlyCommitsOf(program, records),
     commitsOutOfOrder: commitsOutOfOrder(conversation.commits),

@@ -29,7 +29,7 @@ export function countFindings(findings: readonly Finding[]): string {
  * Returns notes for one row of the outage table, on effects that its counts do not show, such as a lost quorum or
  * unclean elections.
  */
-export function describeVerdict(row: OutageTableRow): string {
+export function describeOutageRowNotes(row: OutageTableRow): string {
   const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
   const notes = [
     ...(row.unreachableBrokers ?? []).map((id) => `Broker ${id} did not respond.`),

@@ -147,7 +147,7 @@ export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: rea
  * Classifies a producer's longest write outage as `slow` if acknowledgements kept arriving during it, and as `blocked`
  * otherwise. See `areWritesSlow` for the reasoning.
  */
-export function describeWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
+export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;
   const isSlow = failed === 0 && unavailableMs >= slowFromMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;
   return isSlow ? 'slow' : 'blocked';

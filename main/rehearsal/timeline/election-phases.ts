@@ -73,7 +73,7 @@ type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
  * A producer's wait is attributed to a fault if the wait and the fault start within this many milliseconds of each
  * other. They rarely start at the same instant, because the wait begins only when the producer sends its next record.
  */
-const togetherMs = 250;
+const faultToleranceMs = 250;
 /**
  * If a record had been waiting at least this long when the fault occurred, that time is shown as a separate phase. A
  * shorter wait is normal request latency.
@@ -92,7 +92,7 @@ export function findLongestElectionOutage(verdict: Judged): ElectionOutage | nul
       wait !== undefined &&
       of === wait.partition &&
       faultAtMs !== null &&
-      Math.abs(faultAtMs - wait.fromMs) <= togetherMs &&
+      Math.abs(faultAtMs - wait.fromMs) <= faultToleranceMs &&
       decidedAtMs <= wait.toMs,
   );
   if (wait !== undefined && ended !== undefined) {

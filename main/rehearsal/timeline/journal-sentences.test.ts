@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
 import { eventStyleOf, describeJournalEvent } from './journal-sentences.ts';
 
-const told = (entry: JournalEntry): string =>
+const sentenceFor = (entry: JournalEntry): string =>
   describeJournalEvent({
     id: 'broker-2:1',
     source: 'broker-2',
@@ -24,20 +24,20 @@ const elected: Extract<JournalEntry, { kind: 'partition.leaderElected' }> = {
 };
 
 test('describes an election with the new and previous leader, the epoch and the ISR', () => {
-  expect(told(elected)).toBe('Broker 3 leads orders-3 after broker 2, leader epoch 6, ISR [1, 3].');
+  expect(sentenceFor(elected)).toBe('Broker 3 leads orders-3 after broker 2, leader epoch 6, ISR [1, 3].');
 });
 
 test('warns about a partition without a leader and about an unclean election', () => {
-  expect(told({ ...elected, leader: -1, inSyncReplicas: [2] })).toBe(
+  expect(sentenceFor({ ...elected, leader: -1, inSyncReplicas: [2] })).toBe(
     'orders-3 has no leader: no replica in its ISR [2] is alive.',
   );
   expect(eventStyleOf({ ...elected, leader: -1 }).tone).toBe('bad');
-  expect(told({ ...elected, unclean: true })).toContain('records may be lost');
+  expect(sentenceFor({ ...elected, unclean: true })).toContain('records may be lost');
 });
 
 test('the sentence for a rejected quorum vote includes the reason', () => {
   expect(
-    told({
+    sentenceFor({
       kind: 'quorum.voteAnswered',
       epoch: 5,
       candidate: 3,
@@ -50,19 +50,19 @@ test('the sentence for a rejected quorum vote includes the reason', () => {
 });
 
 test('describes a voter change with the added, removed and current voters', () => {
-  expect(told({ kind: 'quorum.votersChanged', voters: [1, 4], added: [4], removed: [3] })).toBe(
+  expect(sentenceFor({ kind: 'quorum.votersChanged', voters: [1, 4], added: [4], removed: [3] })).toBe(
     'Node 2 read in the metadata log that node 4 is a voter and node 3 is no longer a voter (voters: 1, 4).',
   );
 });
 
 test('distinguishes a requested exit from a crash', () => {
   const exit: JournalEntry = { kind: 'process.exited', brokerId: 1, pid: 9, signal: null, code: 0, wanted: true };
-  expect(told(exit)).toBe('The process of broker 1 ended, as requested.');
-  expect(told({ ...exit, wanted: false, code: 1 })).toBe('Broker 1 died: exit code 1.');
+  expect(sentenceFor(exit)).toBe('The process of broker 1 ended, as requested.');
+  expect(sentenceFor({ ...exit, wanted: false, code: 1 })).toBe('Broker 1 died: exit code 1.');
   expect(eventStyleOf({ ...exit, wanted: false }).label).toBe('Crashed');
 });
 
 test('falls back to a generic label for an unknown event kind', () => {
   expect(eventStyleOf({ kind: 'newer.kind' } as unknown as JournalEntry).label).toBe('Event');
-  expect(told({ kind: 'newer.kind' } as unknown as JournalEntry)).toBe('Event');
+  expect(sentenceFor({ kind: 'newer.kind' } as unknown as JournalEntry)).toBe('Event');
 });

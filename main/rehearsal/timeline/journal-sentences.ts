@@ -113,15 +113,15 @@ const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'p
 
 export function eventStyleOf(entry: JournalEntry): EventStyle {
   // A newer engine may send event kinds that this version of the page does not know.
-  const reading: EventStyle | undefined = eventStyles[entry.kind];
-  if (reading === undefined) return unknownEventStyle;
+  const style: EventStyle | undefined = eventStyles[entry.kind];
+  if (style === undefined) return unknownEventStyle;
   if (entry.kind === 'process.exited')
-    return entry.wanted ? { ...reading, tone: 'plain', weight: 0 } : { ...reading, label: 'Crashed', weight: 2 };
+    return entry.wanted ? { ...style, tone: 'plain', weight: 0 } : { ...style, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
-    return { ...reading, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
+    return { ...style, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
   // Do not narrate the clearing of a `hold` fault, because releasing or dropping the held message has its own event.
-  if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...reading, weight: 0 };
-  return reading;
+  if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...style, weight: 0 };
+  return style;
 }
 
 export function eventFamilyOf(event: JournalEvent): EventFamily {

@@ -87,8 +87,10 @@ export function placeBarLabel(
     const to = next === undefined ? right : next - markRadius;
     return { x: from + barLabelInset, text: fitBarLabel(label, to - from) };
   });
-  const whole = candidates.find(({ text }) => text === label);
-  return whole ?? candidates.reduce((best, candidate) => (candidate.text.length > best.text.length ? candidate : best));
+  const untruncated = candidates.find(({ text }) => text === label);
+  return (
+    untruncated ?? candidates.reduce((best, candidate) => (candidate.text.length > best.text.length ? candidate : best))
+  );
 }
 
 /** Shortens a label to fit into a bar of `width` pixels. Returns an empty string if too little of it would remain. */

@@ -19,7 +19,7 @@ type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly
  * If a run has at most this many partitions, each gets a timeline lane. Otherwise lanes are drawn only for partitions
  * whose leader changed or was down, up to `partitionsMax`.
  */
-const calmPartitionsMax = 3;
+const stablePartitionsMax = 3;
 const partitionsMax = 8;
 
 export function buildLeaderLanes(input: TimelineInput): readonly TimelineLane[] {
@@ -56,8 +56,11 @@ function partitionLanes({ events, topics }: TimelineInput, absences: Absences): 
       const spans = spansOf(own, absences, (leader) => `Broker ${leader} leads ${name}`);
       return { id: `partition-${name}`, label: name, kind: 'leader', spans, marks: [] };
     });
-  const isCalm = ({ spans }: TimelineLane): boolean => spans.length === 1 && spans[0]?.toMs === null;
-  return (lanes.length <= calmPartitionsMax ? lanes : lanes.filter((lane) => !isCalm(lane))).slice(0, partitionsMax);
+  const hasStableLeader = ({ spans }: TimelineLane): boolean => spans.length === 1 && spans[0]?.toMs === null;
+  return (lanes.length <= stablePartitionsMax ? lanes : lanes.filter((lane) => !hasStableLeader(lane))).slice(
+    0,
+    partitionsMax,
+  );
 }
 
 type Absences = ReadonlyMap<number, readonly Absence[]>;

@@ -47,7 +47,7 @@ export function compareRebalances(
   const compared = groupIds.flatMap((groupId) => {
     const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', seen, deaths);
     const rounds = rebalances.toReversed().filter(({ wallMs }) => wallMs >= sinceMs - leadMs);
-    const rebalance = asOne(rounds);
+    const rebalance = mergeRounds(rounds);
     if (rebalance === null) return [];
     const gaps = rebalance.moves.flatMap(({ lostMs, gainedMs }) =>
       lostMs === null || gainedMs === null || gainedMs <= lostMs ? [] : [gainedMs - lostMs],
@@ -86,7 +86,7 @@ export function findRunRebalances(run: DrillRunRecord): readonly GroupRebalance[
   return compareRebalances(groups, run.events, startMs + step.startMs, startMs + endMs, deaths);
 }
 
-function asOne(rounds: readonly Rebalance[]): Rebalance | null {
+function mergeRounds(rounds: readonly Rebalance[]): Rebalance | null {
   const first = rounds[0];
   const last = rounds.at(-1);
   if (first === undefined || last === undefined) return null;

@@ -96,7 +96,7 @@ export function buildGroupHistory(
   events: readonly JournalEvent[],
   deaths: MemberCrashTimes = new Map(),
 ): GroupHistory {
-  const fold = new HistoryFold(protocolType, deaths);
+  const fold = new GroupHistoryBuilder(protocolType, deaths);
   for (const event of events) {
     if ('groupId' in event.entry && event.entry.groupId === groupId) fold.add(event);
   }
@@ -118,7 +118,7 @@ type Lost = { readonly from: string; readonly atMs: number; readonly during: Ope
 
 const newerTypes: ReadonlySet<string> = new Set(['consumer', 'share', 'streams']);
 
-class HistoryFold {
+class GroupHistoryBuilder {
   readonly #protocolType: string;
   readonly #deaths: MemberCrashTimes;
   readonly #rebalances: OpenRebalance[] = [];

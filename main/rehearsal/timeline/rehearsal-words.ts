@@ -87,7 +87,7 @@ export function describeRehearsalScope({ tested }: RehearsalResult): string {
   return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
 }
 
-export function describeCarryOver({ isIncomplete }: Pick<RehearsalResult, 'isIncomplete'>): string {
+export function describeProductionRelevance({ isIncomplete }: Pick<RehearsalResult, 'isIncomplete'>): string {
   return isIncomplete === true
     ? 'The outcomes may not carry over to production, because they depend on data that could not be read from the source.'
     : carryOverText;

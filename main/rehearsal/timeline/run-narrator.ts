@@ -14,7 +14,7 @@ export type NarratedSentence = {
 /** The prefix of a drill's topics and groups on a shared cluster. */
 const drillPrefix = 'drill-';
 /** Events that come later than this after a fault are not attributed to it. */
-const faultMsMax = 30_000;
+const faultAttributionMsMax = 30_000;
 const faults: readonly JournalEntry['kind'][] = [
   'process.killed',
   'process.paused',
@@ -148,7 +148,7 @@ export class RunNarrator {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
-    if (this.#fault === null || sinceMs < 0 || sinceMs > faultMsMax) return told(sentence + why, weight);
+    if (this.#fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax) return told(sentence + why, weight);
     const clause = describeFaultAsClause(this.#fault.entry);
     const who = `broker ${reason?.brokerId ?? ''} `;
     const after = clause.startsWith(who) ? `it ${clause.slice(who.length)}` : clause;

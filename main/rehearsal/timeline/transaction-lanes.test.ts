@@ -53,14 +53,14 @@ it('shows each transaction from its first partition to its last marker, and mark
 });
 
 it('addOpenTransactionSpans adds open transactions that have no begin event in the journal', () => {
-  const told = buildTransactionLanes({
+  const journalLanes = buildTransactionLanes({
     topics: null,
     events: timed(
       [100, { kind: 'transaction.completed', ...ended, startedWallMs: 50_050 }],
       [200, { kind: 'transaction.began', ...identity, transactionalId: 'told', partitions }],
     ),
   });
-  const lanes = addOpenTransactionSpans(told, [
+  const lanes = addOpenTransactionSpans(journalLanes, [
     { transactionalId: 'drill-exact', fromMs: 300 },
     { transactionalId: 'told', fromMs: 199 },
     { transactionalId: 'since yesterday', fromMs: -80_000 },

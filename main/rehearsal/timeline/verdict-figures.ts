@@ -2,7 +2,7 @@
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
-import { describeWriteOutage } from './client-gaps.ts';
+import { classifyWriteOutage } from './client-gaps.ts';
 import { formatCount, formatDuration, unknown } from './format.ts';
 
 export type VerdictFigure = {
@@ -30,7 +30,7 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
     return value === null ? unknown : formatDuration(value);
   };
   const worst = verdict.producers.find(({ unavailableMs }) => unavailableMs === measure('writesUnavailableMs'));
-  const areWritesSlow = worst !== undefined && describeWriteOutage(worst) === 'slow';
+  const areWritesSlow = worst !== undefined && classifyWriteOutage(worst) === 'slow';
   const ofProducers = (): readonly VerdictFigure[] => [
     {
       label: 'Acknowledged',

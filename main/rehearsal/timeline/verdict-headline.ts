@@ -9,7 +9,7 @@ import {
   incidentCauses,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
-import { describeWriteOutage } from './client-gaps.ts';
+import { classifyWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 import { measureLabel, measureText } from './measure-words.ts';
@@ -158,7 +158,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
     const count = new Set(overlapping.map(({ partition }) => partition)).size;
     const writes = count === 0 ? 'writes' : `writes to ${plural(count, 'partition')}`;
     const producer = producers.find((each) => each.producer === gap?.client);
-    const state = producer === undefined ? 'blocked' : describeWriteOutage(producer);
+    const state = producer === undefined ? 'blocked' : classifyWriteOutage(producer);
     return degraded(`${writes} were ${state} for ${count > 1 ? 'up to ' : ''}${formatDuration(blockedMs)}${failover}`);
   }
   const unreadMs = value('readsUnavailableMs');

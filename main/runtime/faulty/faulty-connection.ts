@@ -30,23 +30,23 @@ export class FaultyConnection implements Connection {
   #isBasePaused = false;
   #isDrainAwaited = false;
   /** True once `destroy` has been called. After that, only the close event is delivered. */
-  #isAbandoned = false;
+  #isDestroyed = false;
   #isCloseReported = false;
-  #endWatch: () => void = () => undefined;
+  #unwatch: () => void = () => undefined;
 
   /**
    * For an outgoing connection, pass the link to the peer. For an accepted connection, the peer is not known yet, so
    * pass a function that selects the link from the first bytes received. If that function returns null, no faults
    * apply.
    */
-  constructor(clock: Clock, base: Connection, lines: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
+  constructor(clock: Clock, base: Connection, link: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;
     this.#base = base;
     this.remoteAddress = base.remoteAddress;
     this.remotePort = base.remotePort;
-    this.#isClassified = typeof lines !== 'function';
-    this.#classify = typeof lines === 'function' ? lines : null;
-    if (typeof lines !== 'function') this.#use(lines);
+    this.#isClassified = typeof link !== 'function';
+    this.#classify = typeof link === 'function' ? link : null;
+    if (typeof link !== 'function') this.#use(link);
   }
 
   get tlsPeer(): TlsPeer | null {
@@ -62,7 +62,7 @@ export class FaultyConnection implements Connection {
       roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {
-        if (this.#isAbandoned || (this.#out !== null && this.#out.heldBytes >= outHeldBytesMax)) return;
+        if (this.#isDestroyed || (this.#out !== null && this.#out.heldBytes >= outHeldBytesMax)) return;
         this.#isDrainAwaited = false;
         receivers.onDrain();
       },
@@ -72,7 +72,7 @@ export class FaultyConnection implements Connection {
   write(chunks: readonly Uint8Array[]): boolean {
     const out = this.#out;
     if (out === null || out.isOpen) return this.#base.write(chunks);
-    if (this.#isAbandoned) return false;
+    if (this.#isDestroyed) return false;
     out.sendData(chunks);
     if (out.heldBytes < outHeldBytesMax) return true;
     this.#isDrainAwaited = true;
@@ -101,8 +101,8 @@ export class FaultyConnection implements Connection {
   }
 
   destroy(): void {
-    if (this.#isAbandoned) return;
-    this.#isAbandoned = true;
+    if (this.#isDestroyed) return;
+    this.#isDestroyed = true;
     this.#in?.stop();
     const out = this.#out;
     if (out === null || out.isOpen) {
@@ -115,20 +115,20 @@ export class FaultyConnection implements Connection {
     this.#clock.soon(() => this.#reportClose(null));
   }
 
-  #use(lines: DuplexLink): void {
-    const endWatch = lines.in.watch(() => this.#updateReading());
-    this.#out = new InFlightDataQueue(this.#clock, lines.out, (piece) => this.#sendOn(piece));
-    this.#in = new InFlightDataQueue(this.#clock, lines.in, (piece) => this.#receive(piece));
-    this.#endWatch = endWatch;
+  #use(link: DuplexLink): void {
+    const endWatch = link.in.watch(() => this.#updateReading());
+    this.#out = new InFlightDataQueue(this.#clock, link.out, (piece) => this.#forwardToSocket(piece));
+    this.#in = new InFlightDataQueue(this.#clock, link.in, (piece) => this.#receive(piece));
+    this.#unwatch = endWatch;
   }
 
   #onData(chunk: Buffer, receivers: Receivers): void {
     if (!this.#isClassified) {
       this.#isClassified = true;
-      const lines = this.#classify?.(chunk) ?? null;
-      if (lines !== null) this.#use(lines);
+      const link = this.#classify?.(chunk) ?? null;
+      if (link !== null) this.#use(link);
     }
-    if (this.#isAbandoned) return;
+    if (this.#isDestroyed) return;
     const incoming = this.#in;
     if (incoming === null || incoming.isOpen) {
       receivers.onData(chunk);
@@ -141,16 +141,16 @@ export class FaultyConnection implements Connection {
   #onBaseClose(reason: Error | null): void {
     this.#out?.stop();
     const incoming = this.#in;
-    if (incoming === null || this.#isAbandoned || incoming.isOpen) this.#reportClose(reason);
+    if (incoming === null || this.#isDestroyed || incoming.isOpen) this.#reportClose(reason);
     // Queue the peer's close behind the delayed incoming data, so that the close is also subject to the link's faults.
     else incoming.sendClose('end', reason);
   }
 
-  #sendOn(piece: InFlightSegment): void {
+  #forwardToSocket(piece: InFlightSegment): void {
     if (piece.kind === 'reset') this.#base.destroy();
     else if (piece.kind === 'end') this.#base.end();
     else if (piece.kind === 'data') this.#base.write([piece.bytes]);
-    if (!this.#isDrainAwaited || this.#isAbandoned || (this.#out?.heldBytes ?? 0) >= outHeldBytesMax) return;
+    if (!this.#isDrainAwaited || this.#isDestroyed || (this.#out?.heldBytes ?? 0) >= outHeldBytesMax) return;
     this.#isDrainAwaited = false;
     this.#receivers?.onDrain();
   }
@@ -177,7 +177,7 @@ export class FaultyConnection implements Connection {
   #reportClose(reason: Error | null): void {
     if (this.#isCloseReported) return;
     this.#isCloseReported = true;
-    this.#endWatch();
+    this.#unwatch();
     this.#in?.stop();
     this.#receivers?.onClose(reason);
   }

@@ -29,10 +29,10 @@ const text = (name: string): string | null => {
   }
 };
 const bytes = (value: string): Buffer => Buffer.from(value, 'latin1');
-const give = (change: Partial<DiskFaults>): void => disk.apply({ ...noFaults.disk, ...change });
+const setFaults = (change: Partial<DiskFaults>): void => disk.apply({ ...noFaults.disk, ...change });
 const code = (value: string): unknown => expect.objectContaining({ name: 'DiskError', code: value });
 
-function written(name: string, ...parts: readonly (string | 'sync')[]): void {
+function writeParts(name: string, ...parts: readonly (string | 'sync')[]): void {
   const file = disk.open(at(name), 'create');
   for (const part of parts) {
     if (part === 'sync') file.syncNow();
@@ -43,7 +43,7 @@ function written(name: string, ...parts: readonly (string | 'sync')[]): void {
 
 describe('FaultyDisk on power loss', () => {
   it('discards data appended since the last sync, and reports the amount', () => {
-    written('log', 'safe', 'sync', 'gone');
+    writeParts('log', 'safe', 'sync', 'gone');
     expect(disk.losePower(null)).toEqual({ lostFiles: 1, lostBytes: 4 });
     expect(text('log')).toBe('safe');
   });
@@ -64,8 +64,8 @@ describe('FaultyDisk on power loss', () => {
       file.write(bytes('gone'), 0);
       file.close();
     }
-    written('log-1', 'sync');
-    written('log-2', 'more');
+    writeParts('log-1', 'sync');
+    writeParts('log-2', 'more');
     expect(disk.losePower(null)).toEqual({ lostFiles: 2999, lostBytes: 2998 * 4 + 10_004 });
     expect([text('log-0'), text('log-1')?.length, text('log-2'), text('log-2999')]).toEqual(['', 10_000, '', '']);
   });
@@ -95,28 +95,28 @@ describe('FaultyDisk on power loss', () => {
 
   it('treats content that existed at startup as synced', () => {
     writeFileSync(at('log'), 'old');
-    written('log', '+new');
+    writeParts('log', '+new');
     disk.losePower(null);
     expect(text('log')).toBe('old');
   });
 
   it('undoes file creations, renames and removals made after the last sync', () => {
-    written('kept', 'kept', 'sync');
-    written('renamed', 'r', 'sync');
-    written('removed', 'm', 'sync', 'unsynced');
+    writeParts('kept', 'kept', 'sync');
+    writeParts('renamed', 'r', 'sync');
+    writeParts('removed', 'm', 'sync', 'unsynced');
     disk.rename(at('renamed'), at('other'));
     disk.remove(at('removed'));
     disk.makeDirectory(at('made/deep'));
-    written('made/deep/file', 'x');
+    writeParts('made/deep/file', 'x');
     disk.losePower(null);
     expect(nodeDisk().list(directory)).toEqual(['kept', 'removed', 'renamed']);
     expect(text('removed')).toBe('m');
   });
 
   it('keeps an earlier file creation and rename once any other file is synced, like a journaling file system', () => {
-    written('made', '');
+    writeParts('made', '');
     disk.rename(at('made'), at('named'));
-    written('other', 'x', 'sync');
+    writeParts('other', 'x', 'sync');
     disk.losePower(null);
     expect(nodeDisk().list(directory)).toEqual(['named', 'other']);
   });
@@ -168,7 +168,7 @@ describe('FaultyDisk when full', () => {
   it('rejects writes beyond the free space, but still allows overwrites, syncs and removals', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123'), 0);
-    give({ freeBytes: 2 });
+    setFaults({ freeBytes: 2 });
     expect(() => file.write(bytes('abcd'), 4)).toThrow(code('no-space'));
     expect(text('log')).toBe('0123ab');
     expect(() => file.writeAll([bytes('x')], 6)).toThrow(code('no-space'));
@@ -178,15 +178,15 @@ describe('FaultyDisk when full', () => {
     file.write(bytes('Z'), 0);
     file.syncNow();
     disk.remove(at('log'));
-    give({});
-    written('log', 'again');
+    setFaults({});
+    writeParts('log', 'again');
     expect(text('log')).toBe('again');
   });
 });
 
 describe('FaultyDisk with delays', () => {
   it('blocks on writes and synchronous syncs, and delays asynchronous syncs without blocking', async () => {
-    give({ syncDelayMs: 30, writeDelayMs: 7 });
+    setFaults({ syncDelayMs: 30, writeDelayMs: 7 });
     const file = disk.open(at('log'), 'create');
     blockedMs = 0;
     file.write(bytes('x'), 0);
@@ -202,15 +202,15 @@ describe('FaultyDisk with delays', () => {
 
 describe('FaultyDisk with I/O errors', () => {
   it('fails only the configured operations on the configured files', async () => {
-    written('good', 'g');
-    written('bad', 'b');
-    give({ errors: [{ operations: ['sync'], path: 'bad' }] });
+    writeParts('good', 'g');
+    writeParts('bad', 'b');
+    setFaults({ errors: [{ operations: ['sync'], path: 'bad' }] });
     const file = disk.open(at('bad'), 'write');
     file.write(bytes('x'), 0);
     expect(() => file.syncNow()).toThrow(code('io'));
     await expect(file.sync()).rejects.toEqual(code('io'));
-    written('good', 'h', 'sync');
-    give({ errors: [{ operations: ['read'], path: null }] });
+    writeParts('good', 'h', 'sync');
+    setFaults({ errors: [{ operations: ['read'], path: null }] });
     expect(() => disk.readFile(at('good'))).toThrow(code('io'));
   });
 });

@@ -30,13 +30,13 @@ export class FaultyDisk implements Disk {
   readonly #clock: Clock;
   readonly #block: (ms: number) => void;
   readonly #files = new UnsyncedFileTracker();
-  readonly #names = new UnsyncedDirectoryChanges();
+  readonly #directoryChanges = new UnsyncedDirectoryChanges();
   readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FaultyFileDependencies;
   #faults: DiskFaults = noFaults.disk;
   #hasFaults = false;
   #usedBytes = 0;
-  #isDead = false;
+  #hasLostPower = false;
   /** The paths of the power-loss marker files (see `Disk.markPower`) that this process has written or checked. */
   readonly #powerMarks = new Set<string>();
 
@@ -48,8 +48,8 @@ export class FaultyDisk implements Disk {
       check: (operation, path) => this.#check(operation, path),
       room: (path, bytes) => this.#reserveSpace(path, bytes),
       syncDelay: () => this.#syncDelay(),
-      beginNames: () => this.#names.mark,
-      finishNames: (mark) => this.#names.settle(mark),
+      beginNames: () => this.#directoryChanges.mark,
+      finishNames: (mark) => this.#directoryChanges.settle(mark),
       noteKept: (bytes) => this.#files.noteKept(bytes),
     };
   }
@@ -65,7 +65,7 @@ export class FaultyDisk implements Disk {
    * operations fail.
    */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
-    this.#isDead = true;
+    this.#hasLostPower = true;
     let lostFiles = 0;
     let lostBytes = 0;
     for (const path of this.#files.unsafe()) {
@@ -79,7 +79,7 @@ export class FaultyDisk implements Disk {
       }
       file.close();
     }
-    this.#names.rollBack(this.#base, torn);
+    this.#directoryChanges.rollBack(this.#base, torn);
     // Remove the power-loss marker files. The real machine did not reboot, so they would otherwise still be valid.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
@@ -101,7 +101,7 @@ export class FaultyDisk implements Disk {
     const unsynced = new UnsyncedFile(isNew ? 0 : file.size());
     this.#files.add(path, unsynced);
     if (isNew) {
-      this.#names.add({ kind: 'made-file', path });
+      this.#directoryChanges.add({ kind: 'made-file', path });
       this.#newDirectory.fileMade(path);
     }
     return new FaultyFile(file, unsynced, this.#host);
@@ -126,9 +126,9 @@ export class FaultyDisk implements Disk {
     const first = this.#base.makeDirectory(path);
     if (first === null) return null;
     for (let end = first.length; end !== -1; end = path.indexOf('/', end + 1)) {
-      this.#names.add({ kind: 'made-directory', path: path.slice(0, end) });
+      this.#directoryChanges.add({ kind: 'made-directory', path: path.slice(0, end) });
     }
-    if (first !== path) this.#names.add({ kind: 'made-directory', path });
+    if (first !== path) this.#directoryChanges.add({ kind: 'made-directory', path });
     this.#newDirectory.made(path);
     return first;
   }
@@ -142,8 +142,8 @@ export class FaultyDisk implements Disk {
     this.#files.delete(path);
     // The contents of a directory or a large file are not saved, so a simulated power loss cannot undo this removal.
     // Mark it as durable, along with all earlier directory changes, because they become durable in order.
-    if (contents === null) this.#names.settle(this.#names.mark);
-    else this.#names.add({ kind: 'removed', path, contents });
+    if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    else this.#directoryChanges.add({ kind: 'removed', path, contents });
   }
 
   removeTree(path: string): void {
@@ -151,7 +151,7 @@ export class FaultyDisk implements Disk {
     this.#check('write', path);
     this.#base.removeTree(path);
     this.#files.delete(path);
-    this.#names.settle(this.#names.mark);
+    this.#directoryChanges.settle(this.#directoryChanges.mark);
   }
 
   async discard(path: string): Promise<void> {
@@ -162,8 +162,8 @@ export class FaultyDisk implements Disk {
     this.#files.delete(path);
     // Record the removal before awaiting it. Otherwise a rename made during the wait would be recorded first, and a
     // simulated power loss would undo the two in the wrong order.
-    if (contents === null) this.#names.settle(this.#names.mark);
-    else this.#names.add({ kind: 'removed', path, contents });
+    if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    else this.#directoryChanges.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);
   }
 
@@ -173,25 +173,25 @@ export class FaultyDisk implements Disk {
     const isReplacing = this.#base.exists(to) && !this.#base.isDirectory(to);
     const replaced = isReplacing ? this.#durableContents(to) : null;
     this.#base.rename(from, to);
-    if (isReplacing && replaced === null) this.#names.settle(this.#names.mark);
-    this.#names.add({ kind: 'renamed', from, to, replaced });
+    if (isReplacing && replaced === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    this.#directoryChanges.add({ kind: 'renamed', from, to, replaced });
     this.#files.move(from, to);
   }
 
   syncDirectory(path: string): void {
     this.#check('sync', path);
     this.#block(this.#faults.syncDelayMs);
-    const mark = this.#names.mark;
+    const mark = this.#directoryChanges.mark;
     this.#base.syncDirectory(path);
-    this.#names.settle(mark);
+    this.#directoryChanges.settle(mark);
   }
 
   async settleDirectory(path: string): Promise<void> {
     this.#check('sync', path);
-    const mark = this.#names.mark;
+    const mark = this.#directoryChanges.mark;
     await this.#syncDelay().wait();
     await this.#base.settleDirectory(path);
-    this.#names.settle(mark);
+    this.#directoryChanges.settle(mark);
   }
 
   readFile(path: string): Uint8Array {
@@ -207,7 +207,7 @@ export class FaultyDisk implements Disk {
     this.#block(this.#faults.syncDelayMs);
     this.#base.writeFileAtomic(path, bytes);
     this.#files.delete(path);
-    this.#names.settle(this.#names.mark);
+    this.#directoryChanges.settle(this.#directoryChanges.mark);
   }
 
   modifiedMs(path: string): number {
@@ -242,7 +242,7 @@ export class FaultyDisk implements Disk {
   }
 
   #check(operation: DiskOperation, path: string): void {
-    if (this.#isDead) throw new DiskError('io', path, `${path}: the disk has lost its power`);
+    if (this.#hasLostPower) throw new DiskError('io', path, `${path}: the disk has lost its power`);
     if (!this.#hasFaults) return;
     for (const { operations, path: part } of this.#faults.errors) {
       if (operations.includes(operation) && (part === null || path.includes(part))) {

@@ -8,7 +8,7 @@ import { nodeRandom } from '../node/node-random.ts';
 import type { Clock, Connection, Listener } from '../runtime.ts';
 import { SimulatedWorld } from '../simulated/simulated-world.ts';
 import { FaultyNetwork } from './faulty-network.ts';
-import { MessageGate } from './message-gate.ts';
+import { MessageInterceptor } from './message-gate.ts';
 
 const host = '127.0.0.1';
 const clock = nodeClock();
@@ -55,7 +55,7 @@ beforeEach(async () => {
 
 function faultyNetworkOn(linkClock: Clock): FaultyNetwork {
   const neighbours = [{ brokerId: peerId, ports: [listener.port] }];
-  const gate = new MessageGate({ senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined });
+  const gate = new MessageInterceptor({ senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined });
   const random = nodeRandom();
   return new FaultyNetwork({ base: nodeNetwork(), clock: linkClock, random, neighbours, isFromBroker, gate });
 }
@@ -133,11 +133,11 @@ describe('a cut link', () => {
 
   it('holds responses but passes requests when only the incoming direction is cut', async () => {
     const side = await connect();
-    let heard = '';
+    let receivedText = '';
     await until(() => echoes.length === 1);
     echoes[0]?.handle({
       onData: (chunk) => {
-        heard += chunk.toString();
+        receivedText += chunk.toString();
         echoes[0]?.write([Buffer.from('answer')]);
       },
       onClose: () => undefined,
@@ -145,7 +145,7 @@ describe('a cut link', () => {
     });
     link({ in: { isCut: true } });
     side.say('question');
-    await until(() => heard === 'question');
+    await until(() => receivedText === 'question');
     await sleep(quietMs);
     expect(side.text).toBe('');
     link({});
@@ -166,16 +166,16 @@ describe('a cut link', () => {
   it('delays a local close from reaching the peer until the link heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
-    let isToldThere = false;
-    echoes[0]?.handle({ onData: () => undefined, onClose: () => (isToldThere = true), onDrain: () => undefined });
+    let hasPeerSeenClose = false;
+    echoes[0]?.handle({ onData: () => undefined, onClose: () => (hasPeerSeenClose = true), onDrain: () => undefined });
     link({ out: { isCut: true } });
     side.say('never');
     side.connection.destroy();
     await until(() => side.isClosed);
     await sleep(quietMs);
-    expect(isToldThere).toBe(false);
+    expect(hasPeerSeenClose).toBe(false);
     link({});
-    await until(() => isToldThere);
+    await until(() => hasPeerSeenClose);
   });
 
   it.each(['in', 'out'] as const)(
@@ -236,10 +236,10 @@ describe('a slow link', () => {
     const beginMs = clock.monotonicMs();
     const side = await connect();
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(49);
-    const askedMs = clock.monotonicMs();
+    const sentMs = clock.monotonicMs();
     for (let index = 0; index < 9; index++) side.say(String(index));
     await until(() => side.text.length === 9);
-    expect(clock.monotonicMs() - askedMs).toBeGreaterThanOrEqual(49);
+    expect(clock.monotonicMs() - sentMs).toBeGreaterThanOrEqual(49);
     expect(side.text).toBe('012345678');
   });
 
@@ -273,12 +273,12 @@ describe('a slow link', () => {
 describe('a link fault for clients', () => {
   it('applies only to connections that were not opened by a broker', async () => {
     const served: Side[] = [];
-    const door = await network.listen({ host, port: 0 }, (connection) => {
+    const brokerListener = await network.listen({ host, port: 0 }, (connection) => {
       opened.push(connection);
       served.push(new Side(connection));
     });
     const dial = async () => {
-      const connection = await nodeNetwork().connect({ host, port: door.port, timeoutMs: 1000 });
+      const connection = await nodeNetwork().connect({ host, port: brokerListener.port, timeoutMs: 1000 });
       opened.push(connection);
       return new Side(connection);
     };
@@ -295,6 +295,6 @@ describe('a link fault for clients', () => {
     expect(client.text).toBe('');
     link({});
     await until(() => served.some((side) => side.text === 'kcat'));
-    await door.close();
+    await brokerListener.close();
   });
 });

@@ -5,12 +5,12 @@
 import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
-import type { ClientTls, ClientTlsContext, ServerTls, TlsContext } from '../tls.ts';
+import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext } from '../tls.ts';
 import type { LinkFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
-import { GatedConnection } from './gated-connection.ts';
+import { InterceptingConnection } from './gated-connection.ts';
 import { LinkDirection } from './link-direction.ts';
-import type { MessageGate } from './message-gate.ts';
+import type { MessageInterceptor } from './message-gate.ts';
 
 /** Determines from the first bytes of an accepted connection whether another broker opened it. */
 export type BrokerConnectionDetector = (firstBytes: Buffer) => boolean;
@@ -22,7 +22,7 @@ export type FaultyNetworkOptions = {
   readonly neighbours: PeerBrokerPorts;
   readonly isFromBroker: BrokerConnectionDetector;
   /** Intercepts individual messages on accepted connections, for `hold` faults. */
-  readonly gate: MessageGate;
+  readonly gate: MessageInterceptor;
 };
 
 export class FaultyNetwork implements Network {
@@ -43,17 +43,17 @@ export class FaultyNetwork implements Network {
   setNeighbours(neighbours: PeerBrokerPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
-      const lines = this.#peers.get(brokerId) ?? this.#newLink();
-      this.#peers.set(brokerId, lines);
-      for (const port of ports) this.#byPort.set(port, lines);
+      const duplexLink = this.#peers.get(brokerId) ?? this.#newLink();
+      this.#peers.set(brokerId, duplexLink);
+      for (const port of ports) this.#byPort.set(port, duplexLink);
     }
   }
 
   apply(links: readonly LinkFaults[]): void {
-    for (const [peer, lines] of [...this.#peers, ['clients', this.#clients] as const]) {
+    for (const [peer, duplexLink] of [...this.#peers, ['clients', this.#clients] as const]) {
       const link = links.find((each) => each.peer === peer);
-      lines.out.change(link?.out ?? faultFreeLink);
-      lines.in.change(link?.in ?? faultFreeLink);
+      duplexLink.out.change(link?.out ?? faultFreeLink);
+      duplexLink.in.change(link?.in ?? faultFreeLink);
     }
   }
 
@@ -61,26 +61,26 @@ export class FaultyNetwork implements Network {
     const { base, clock, isFromBroker, gate } = this.#options;
     const selectLink = (firstBytes: Buffer): DuplexLink | null => (isFromBroker(firstBytes) ? null : this.#clients);
     return base.listen(where, (connection) =>
-      onConnection(new GatedConnection(new FaultyConnection(clock, connection, selectLink), gate)),
+      onConnection(new InterceptingConnection(new FaultyConnection(clock, connection, selectLink), gate)),
     );
   }
 
-  tlsContext(tls: ServerTls): TlsContext {
+  tlsContext(tls: ServerTlsSettings): TlsContext {
     return this.#options.base.tlsContext(tls);
   }
 
-  clientTlsContext(tls: ClientTls): ClientTlsContext {
+  clientTlsContext(tls: ClientTlsSettings): ClientTlsContext {
     return this.#options.base.clientTlsContext(tls);
   }
 
   async connect(options: ConnectOptions): Promise<Connection> {
     const { base, clock } = this.#options;
-    const lines = this.#byPort.get(options.port);
-    if (lines === undefined) return base.connect(options);
+    const duplexLink = this.#byPort.get(options.port);
+    if (duplexLink === undefined) return base.connect(options);
     const deadlineMs = clock.monotonicMs() + options.timeoutMs;
-    await this.#handshake(lines, deadlineMs, options);
+    await this.#handshake(duplexLink, deadlineMs, options);
     const timeoutMs = Math.max(1, deadlineMs - clock.monotonicMs());
-    return new FaultyConnection(clock, await base.connect({ ...options, timeoutMs }), lines);
+    return new FaultyConnection(clock, await base.connect({ ...options, timeoutMs }), duplexLink);
   }
 
   /** Simulates the TCP handshake. It needs both directions, so cutting either one prevents the connection. */

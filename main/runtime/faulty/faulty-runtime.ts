@@ -5,14 +5,14 @@ import type { BrokerFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyClock } from './faulty-clock.ts';
 import { FaultyDisk } from './faulty-disk.ts';
 import { FaultyNetwork, type BrokerConnectionDetector } from './faulty-network.ts';
-import { MessageGate, type MessageGateOptions } from './message-gate.ts';
+import { MessageInterceptor, type MessageInterceptorOptions } from './message-gate.ts';
 
 export type FaultyRuntimeOptions = {
   readonly neighbours: PeerBrokerPorts;
   readonly isFromBroker: BrokerConnectionDetector;
   /** Blocks the whole process for `ms`. */
   readonly block: (ms: number) => void;
-  readonly messages: MessageGateOptions;
+  readonly messages: MessageInterceptorOptions;
 };
 
 export type FaultyRuntime = {
@@ -35,7 +35,7 @@ export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions
   const { random } = base;
   const clock = new FaultyClock(base.clock);
   const disk = new FaultyDisk({ base: base.disk, clock: base.clock, block: (ms) => (ms > 0 ? block(ms) : undefined) });
-  const gate = new MessageGate(messages);
+  const gate = new MessageInterceptor(messages);
   const network = new FaultyNetwork({ base: base.network, clock: base.clock, random, neighbours, isFromBroker, gate });
   return {
     runtime: {

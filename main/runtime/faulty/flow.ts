@@ -14,9 +14,9 @@ const pieceBytesMax = 16 * 1024;
 
 export class InFlightDataQueue {
   readonly #clock: Clock;
-  readonly #line: LinkDirection;
+  readonly #link: LinkDirection;
   readonly #deliver: (piece: InFlightSegment) => void;
-  readonly #endWatch: () => void;
+  readonly #unwatch: () => void;
   #inFlight: InFlight[] = [];
   #timer: Timer | null = null;
   #heldBytes = 0;
@@ -25,18 +25,18 @@ export class InFlightDataQueue {
 
   constructor(clock: Clock, line: LinkDirection, deliver: (piece: InFlightSegment) => void) {
     this.#clock = clock;
-    this.#line = line;
+    this.#link = line;
     this.#deliver = deliver;
-    this.#endWatch = line.watch(() => this.#replan());
+    this.#unwatch = line.watch(() => this.#recomputeArrivals());
   }
 
   /** True if nothing is in flight and the link has no faults, so that data may bypass this queue. */
   get isOpen(): boolean {
-    return this.#line.isClear && this.#inFlight.length === 0;
+    return this.#link.isClear && this.#inFlight.length === 0;
   }
 
   get isCut(): boolean {
-    return this.#line.isCut;
+    return this.#link.isCut;
   }
 
   get heldBytes(): number {
@@ -65,7 +65,7 @@ export class InFlightDataQueue {
   /** Stops all delivery permanently. */
   stop(): void {
     this.#isStopped = true;
-    this.#endWatch();
+    this.#unwatch();
     this.clear();
   }
 
@@ -82,7 +82,7 @@ export class InFlightDataQueue {
   #push(piece: InFlightSegment, wireBytes: number): void {
     const byteCount = piece.kind === 'data' ? piece.bytes.length : wireBytes;
     const before = this.#inFlight.at(-1)?.arrivalMs ?? 0;
-    this.#inFlight.push({ piece, arrivalMs: Math.max(before, this.#line.arrivalMs(byteCount)) });
+    this.#inFlight.push({ piece, arrivalMs: Math.max(before, this.#link.arrivalMs(byteCount)) });
     if (piece.kind === 'data') this.#heldBytes += byteCount;
     if (this.#inFlight.length === 1) this.#schedule();
   }
@@ -91,12 +91,12 @@ export class InFlightDataQueue {
    * Recomputes the arrival times after the link's faults have changed. Unless the link is now cut, each segment gets
    * the earlier of its old arrival time and the time it would have if it were sent now. Segments stay in order.
    */
-  #replan(): void {
+  #recomputeArrivals(): void {
     let before = 0;
     for (const each of this.#inFlight) {
       const byteCount = each.piece.kind === 'data' ? each.piece.bytes.length : 1;
-      const planned = this.#line.arrivalMs(byteCount);
-      each.arrivalMs = Math.max(before, this.#line.isCut ? Infinity : Math.min(each.arrivalMs, planned));
+      const planned = this.#link.arrivalMs(byteCount);
+      each.arrivalMs = Math.max(before, this.#link.isCut ? Infinity : Math.min(each.arrivalMs, planned));
       before = each.arrivalMs;
     }
     this.#schedule();

@@ -10,10 +10,10 @@ const stream = Buffer.concat(frames);
 const starts = frames.map((_, index) => Buffer.concat(frames.slice(0, index)).length);
 
 test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chunks of %i bytes', (chunkBytes) => {
-  const borders = new FrameBoundaryTracker();
+  const tracker = new FrameBoundaryTracker();
   const found: number[] = [];
   for (let at = 0; at < stream.length; at += chunkBytes) {
-    borders.pass(stream.subarray(at, at + chunkBytes), (from) => {
+    tracker.pass(stream.subarray(at, at + chunkBytes), (from) => {
       found.push(at + from);
       return false;
     });
@@ -22,12 +22,12 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
 });
 
 test('stops at the requested frame and resumes from there', () => {
-  const borders = new FrameBoundaryTracker();
+  const tracker = new FrameBoundaryTracker();
   const third = starts[2] ?? 0;
-  expect(borders.pass(stream, (from) => from === third)).toBe(third);
+  expect(tracker.pass(stream, (from) => from === third)).toBe(third);
   const rest = stream.subarray(third);
   const seen: number[] = [];
-  expect(borders.pass(rest, (from) => seen.push(from) === 0)).toBe(rest.length);
+  expect(tracker.pass(rest, (from) => seen.push(from) === 0)).toBe(rest.length);
   expect(seen).toEqual([0, (starts[3] ?? 0) - third]);
 });
 

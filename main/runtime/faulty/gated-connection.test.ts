@@ -5,14 +5,14 @@ import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { BrokerMessageHold } from './broker-faults.ts';
-import { GatedConnection } from './gated-connection.ts';
-import { MessageGate, type InterceptedMessage } from './message-gate.ts';
+import { InterceptingConnection } from './gated-connection.ts';
+import { MessageInterceptor, type InterceptedMessage } from './message-gate.ts';
 
 const host = '127.0.0.1';
 const clock = nodeClock();
 const fetch = 1;
 const metadata = 3;
-let gate: MessageGate;
+let gate: MessageInterceptor;
 let caught: InterceptedMessage[];
 let givenUp: string[];
 let listener: Listener;
@@ -25,13 +25,13 @@ beforeEach(async () => {
   givenUp = [];
   heard = [];
   dialled = [];
-  gate = new MessageGate({
+  gate = new MessageInterceptor({
     senderOf: (clientId) => (clientId === 'app' ? null : clientId?.startsWith('broker-') ? 2 : 'clients'),
     onCaught: (message) => caught.push({ ...message, frame: Buffer.from(message.frame) }),
     onGivenUp: (holdId) => givenUp.push(holdId),
   });
   listener = await nodeNetwork().listen({ host, port: 0 }, (connection) =>
-    serve(new GatedConnection(connection, gate)),
+    serve(new InterceptingConnection(connection, gate)),
   );
 });
 
@@ -44,7 +44,7 @@ afterEach(async () => {
 function serve(connection: Connection): void {
   // Keep a reference to the current test's `heard` list, so that a late disconnect is not added to the next test's
   // list.
-  const told = heard;
+  const testEvents = heard;
   let unread = Buffer.alloc(0);
   let name = '';
   connection.handle({
@@ -54,16 +54,16 @@ function serve(connection: Connection): void {
         const frame = unread.subarray(4, 4 + unread.readInt32BE(0));
         unread = unread.subarray(4 + frame.length);
         name = frame.toString('utf8', 10, 10 + frame.readInt16BE(8));
-        told.push(`${name}:${frame.readInt32BE(4)}`);
+        testEvents.push(`${name}:${frame.readInt32BE(4)}`);
         connection.write([Buffer.concat([Buffer.from([0, 0, 0, 4]), frame.subarray(4, 8)])]);
       }
     },
-    onClose: () => told.push(`${name} left`),
+    onClose: () => testEvents.push(`${name} left`),
     onDrain: () => undefined,
   });
 }
 
-class Asker {
+class TestClient {
   /** The correlation ids of the responses received. */
   answers: number[] = [];
   isClosed = false;
@@ -93,10 +93,10 @@ class Asker {
   }
 }
 
-async function dial(name: string): Promise<Asker> {
+async function dial(name: string): Promise<TestClient> {
   const connection = await nodeNetwork().connect({ host, port: listener.port, timeoutMs: 2000 });
   dialled.push(connection);
-  return new Asker(connection, name);
+  return new TestClient(connection, name);
 }
 
 async function until(condition: () => boolean): Promise<void> {
@@ -107,7 +107,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-const wanted = (change: Partial<BrokerMessageHold> = {}): BrokerMessageHold => ({
+const holdFault = (change: Partial<BrokerMessageHold> = {}): BrokerMessageHold => ({
   holdId: 'one',
   peer: 'everyone',
   clientId: null,
@@ -118,7 +118,7 @@ const wanted = (change: Partial<BrokerMessageHold> = {}): BrokerMessageHold => (
 
 test('a held request delays later requests on its connection, but not those on other connections', async () => {
   const [shop, billing] = [await dial('shop'), await dial('billing')];
-  gate.apply([wanted()]);
+  gate.apply([holdFault()]);
   shop.ask(metadata, 1);
   shop.ask(fetch, 2);
   shop.ask(metadata, 3);
@@ -136,7 +136,7 @@ test('a held request delays later requests on its connection, but not those on o
 
 test('holds a matching request that arrives byte by byte', async () => {
   const shop = await dial('shop');
-  gate.apply([wanted()]);
+  gate.apply([holdFault()]);
   shop.ask(metadata, 1, 1);
   shop.ask(fetch, 2, 1);
   await until(() => caught.length === 1 && heard.length === 1);
@@ -147,7 +147,7 @@ test('holds a matching request that arrives byte by byte', async () => {
 
 test('holds a response after its request was handled, and queues later responses behind it', async () => {
   const shop = await dial('shop');
-  gate.apply([wanted({ message: 'answer' })]);
+  gate.apply([holdFault({ message: 'answer' })]);
   shop.ask(metadata, 1);
   shop.ask(fetch, 2);
   shop.ask(metadata, 3);
@@ -160,7 +160,7 @@ test('holds a response after its request was handled, and queues later responses
 
 test('a dropped message never arrives, and its connection breaks', async () => {
   const shop = await dial('shop');
-  gate.apply([wanted()]);
+  gate.apply([holdFault()]);
   shop.ask(fetch, 1);
   await until(() => caught.length === 1);
   gate.drop('one');
@@ -174,7 +174,7 @@ test('a dropped message never arrives, and its connection breaks', async () => {
 
 test('a held request is still delivered after its sender has disconnected', async () => {
   const shop = await dial('shop');
-  gate.apply([wanted()]);
+  gate.apply([holdFault()]);
   shop.ask(fetch, 1);
   await until(() => caught.length === 1);
   shop.connection.destroy();
@@ -186,7 +186,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
 
 test('a hold fault matches by peer or client id, and ignores Highwater’s own clients unless it names them', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
-  gate.apply([wanted({ holdId: 'broker', peer: 2 }), wanted({ holdId: 'shop', clientId: 'shop' })]);
+  gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);
   await until(() => app.answers.length === 1);
   shop.ask(fetch, 2);
@@ -194,7 +194,7 @@ test('a hold fault matches by peer or client id, and ignores Highwater’s own c
   broker.ask(fetch, 3);
   await until(() => caught.length === 2);
   expect(caught.map(({ holdId }) => holdId)).toEqual(['shop', 'broker']);
-  gate.apply([wanted({ holdId: 'app', clientId: 'app' })]);
+  gate.apply([holdFault({ holdId: 'app', clientId: 'app' })]);
   app.ask(fetch, 4);
   await until(() => caught.length === 3);
 });

@@ -5,7 +5,7 @@
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { FrameBoundaryTracker, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
-import type { HeldMessageControls, MessageGate } from './message-gate.ts';
+import type { HeldMessageControls, MessageInterceptor } from './message-gate.ts';
 
 /** Beyond this many bytes queued behind a held request, the socket is paused. */
 const unreadBytesMax = 8 * 1024 * 1024;
@@ -20,11 +20,11 @@ const prefixBytes = 4;
 
 type Receivers = Parameters<Connection['handle']>[0];
 
-export class GatedConnection implements Connection {
+export class InterceptingConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #base: Connection;
-  readonly #gate: MessageGate;
+  readonly #gate: MessageInterceptor;
   readonly #frameBoundaries = new FrameBoundaryTracker();
   #receivers: Receivers | null = null;
   /**
@@ -45,7 +45,7 @@ export class GatedConnection implements Connection {
   /** Set if the peer closed the connection while one of its requests was held. */
   #closed: { readonly reason: Error | null } | null = null;
 
-  constructor(base: Connection, gate: MessageGate) {
+  constructor(base: Connection, gate: MessageInterceptor) {
     this.#base = base;
     this.#gate = gate;
     this.remoteAddress = base.remoteAddress;

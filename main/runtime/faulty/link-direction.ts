@@ -39,14 +39,14 @@ export class LinkDirection {
   change(condition: LinkCondition): void {
     this.#condition = condition;
     if (condition.bytesPerSecond === null) this.#busyUntilMs = 0;
-    this.#settle();
+    this.#updateState();
   }
 
   /**
    * Recomputes the link's state and notifies the watchers. For a flapping link, it also schedules itself for the next
    * time that the link is cut or restored.
    */
-  #settle(): void {
+  #updateState(): void {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
     const nowMs = this.#clock.monotonicMs();
     const phases = flapping.map(({ everyMs, sinceMonotonicMs }) => {
@@ -57,7 +57,7 @@ export class LinkDirection {
     this.#isClear = !this.#isCut && delayMs === 0 && jitterMs === 0 && loss === 0 && bytesPerSecond === null;
     this.#flapTimer?.cancel();
     const endMs = Math.min(...phases.map((phase) => phase.endMs));
-    this.#flapTimer = endMs === Infinity ? null : this.#clock.at(endMs, () => this.#settle());
+    this.#flapTimer = endMs === Infinity ? null : this.#clock.at(endMs, () => this.#updateState());
     for (const notify of [...this.#watchers]) notify();
   }
 

@@ -17,7 +17,7 @@ export type InterceptedMessage = {
   readonly frameBytes: number;
 };
 
-export type MessageGateOptions = {
+export type MessageInterceptorOptions = {
   /**
    * Maps a request's client id to its sender: a broker or `clients`. Returns null for Highwater's own clients. A `hold`
    * fault intercepts their requests only if it names their client id.
@@ -31,13 +31,13 @@ export type MessageGateOptions = {
 /** Releases or drops a message that a connection is holding. */
 export type HeldMessageControls = { release(): void; drop(): void };
 
-export class MessageGate {
-  readonly #options: MessageGateOptions;
-  #wanted: readonly BrokerMessageHold[] = [];
+export class MessageInterceptor {
+  readonly #options: MessageInterceptorOptions;
+  #holdFaults: readonly BrokerMessageHold[] = [];
   readonly #holders = new Map<string, HeldMessageControls>();
   #isWaiting = false;
 
-  constructor(options: MessageGateOptions) {
+  constructor(options: MessageInterceptorOptions) {
     this.#options = options;
   }
 
@@ -59,7 +59,7 @@ export class MessageGate {
     const holder = this.#holders.get(holdId);
     if (holder === undefined) return;
     this.#holders.delete(holdId);
-    this.#change(this.#wanted.filter((each) => each.holdId !== holdId));
+    this.#change(this.#holdFaults.filter((each) => each.holdId !== holdId));
     holder.drop();
   }
 
@@ -85,7 +85,7 @@ export class MessageGate {
     if (hold === null) return null;
     const { holdId } = hold;
     this.#holders.set(holdId, holder);
-    this.#change(this.#wanted);
+    this.#change(this.#holdFaults);
     const from = this.#options.senderOf(request.clientId) ?? 'clients';
     this.#options.onCaught({ holdId, from, request, message, frame, frameBytes });
     return holdId;
@@ -99,7 +99,7 @@ export class MessageGate {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
-    const found = this.#wanted.find(
+    const found = this.#holdFaults.find(
       (each) =>
         each.apiKey === apiKey &&
         each.message === message &&
@@ -111,7 +111,7 @@ export class MessageGate {
   }
 
   #change(wanted: readonly BrokerMessageHold[]): void {
-    this.#wanted = wanted;
+    this.#holdFaults = wanted;
     this.#isWaiting = wanted.some(({ holdId }) => !this.#holders.has(holdId));
   }
 }

@@ -4,10 +4,10 @@
 
 import type { Random } from '../runtime.ts';
 
-type Kept = { readonly position: number; readonly bytes: Buffer };
+type SavedRange = { readonly position: number; readonly bytes: Buffer };
 
 /** An empty list shared by all files that have no saved ranges. A broker can have tens of thousands of such files. */
-const nothing: readonly Kept[] = [];
+const noSavedRanges: readonly SavedRange[] = [];
 
 export type FileStateAtSyncStart = { readonly size: number; readonly changeCount: number };
 
@@ -35,7 +35,7 @@ export class UnsyncedFile {
   #syncedSize: number;
   /** The position at which the written data ends. The file may be longer, but the rest is only preallocated space. */
   #dataEnd: number;
-  #kept = nothing;
+  #kept = noSavedRanges;
   #keptBytes = 0;
   #changeCount = 0;
 
@@ -100,7 +100,7 @@ export class UnsyncedFile {
     // If the file was overwritten or truncated during the sync, either the old or the new contents may have reached the
     // device. Assume the new contents.
     this.#syncedSize = mark.changeCount === this.#changeCount ? Math.max(this.#syncedSize, mark.size) : this.size;
-    this.#kept = nothing;
+    this.#kept = noSavedRanges;
     this.#keptBytes = 0;
   }
 

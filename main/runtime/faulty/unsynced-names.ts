@@ -71,15 +71,15 @@ function undo(disk: Disk, change: NameChange): void {
       return;
     case 'renamed':
       if (disk.exists(change.to)) disk.rename(change.to, change.from);
-      if (change.replaced !== null) writeWhole(disk, change.to, change.replaced);
+      if (change.replaced !== null) overwriteFile(disk, change.to, change.replaced);
       return;
     case 'removed':
-      writeWhole(disk, change.path, change.contents);
+      overwriteFile(disk, change.path, change.contents);
       return;
   }
 }
 
-function writeWhole(disk: Disk, path: string, bytes: Uint8Array): void {
+function overwriteFile(disk: Disk, path: string, bytes: Uint8Array): void {
   const file = disk.open(path, 'create');
   file.truncate(0);
   file.write(bytes, 0);

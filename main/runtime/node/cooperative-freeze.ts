@@ -6,7 +6,7 @@ import { readSync } from 'node:fs';
 import { constants } from 'node:os';
 
 /** Windows has neither SIGSTOP nor SIGCONT. */
-export const hasStopSignal = 'SIGSTOP' in constants.signals;
+export const supportsSigstop = 'SIGSTOP' in constants.signals;
 
 /** The IPC message that a parent sends to freeze its child. */
 export const freezeCommand = { type: 'stand-still' } as const;

@@ -6,9 +6,9 @@ import { EventLoopMonitor } from './event-loop-monitor.ts';
 test.each(['at', 'soon'] as const)(
   'includes a blocking clock.%s callback in the longest event-loop iteration',
   async (how) => {
-    const turns = new EventLoopMonitor();
-    const clock = turns.watched(nodeClock());
-    const before = turns.longestMs;
+    const monitor = new EventLoopMonitor();
+    const clock = monitor.watched(nodeClock());
+    const before = monitor.longestMs;
     const work = (done: () => void) => (): void => {
       blockProcess(60);
       done();
@@ -21,6 +21,6 @@ test.each(['at', 'soon'] as const)(
     // iteration has ended.
     await new Promise((resolve) => setImmediate(resolve));
     expect(before).toBe(0);
-    expect(turns.longestMs).toBeGreaterThanOrEqual(59);
+    expect(monitor.longestMs).toBeGreaterThanOrEqual(59);
   },
 );

@@ -8,7 +8,7 @@ import type { Clock } from '../runtime.ts';
 const periodMs = 30_000;
 
 export class EventLoopMonitor {
-  #isOpen = false;
+  #isTiming = false;
   #beganMs = 0;
   #periodBeganMs = 0;
   #longestMs = 0;
@@ -19,8 +19,8 @@ export class EventLoopMonitor {
    * socket or timer callback.
    */
   begin(): void {
-    if (this.#isOpen) return;
-    this.#isOpen = true;
+    if (this.#isTiming) return;
+    this.#isTiming = true;
     this.#beganMs = performance.now();
     setImmediate(this.#end);
   }
@@ -51,7 +51,7 @@ export class EventLoopMonitor {
   }
 
   readonly #end = (): void => {
-    this.#isOpen = false;
+    this.#isTiming = false;
     this.#note(performance.now() - this.#beganMs);
   };
 

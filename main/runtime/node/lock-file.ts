@@ -55,7 +55,7 @@ const systemOperations: LockOperations = {
 
 export function acquireLockFile(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
   const operations = { ...systemOperations, ...replaced };
-  const own = `${path}.${process.pid}`;
+  const temporaryPath = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
@@ -65,11 +65,11 @@ export function acquireLockFile(path: string, replaced: Partial<LockOperations> 
     const content = lockContentForThisProcess(guard === null ? null : guardId);
     // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
     // file. Remove the temporary file first. Writing to it would make the stale lock look live.
-    remove(own);
+    remove(temporaryPath);
     // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
-    writeFileSync(own, content, { mode: 0o600 });
+    writeFileSync(temporaryPath, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
-      if (linkIfFree(own, path, operations)) return heldLock(path, content, guard);
+      if (linkIfFree(temporaryPath, path, operations)) return heldLock(path, content, guard);
       removeIfStale(path, operations);
     }
     throw new DiskError('busy', path, `${path}: several processes try to take this lock at once; try again`);
@@ -77,7 +77,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockOperations> 
     guard?.release();
     throw toDiskError(error, path, 'lock');
   } finally {
-    remove(own);
+    remove(temporaryPath);
   }
 }
 
@@ -85,9 +85,9 @@ function remove(path: string): void {
   retryWhileInUse(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(own: string, path: string, operations: LockOperations): boolean {
+function linkIfFree(temporaryPath: string, path: string, operations: LockOperations): boolean {
   try {
-    linkOrCopy(own, path, operations);
+    linkOrCopy(temporaryPath, path, operations);
     return true;
   } catch (error) {
     if (systemErrorCode(error) === 'EEXIST') return false;
@@ -99,12 +99,12 @@ function linkIfFree(own: string, path: string, operations: LockOperations): bool
  * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
  * hard links, and each platform reports that with a different error.
  */
-function linkOrCopy(own: string, path: string, operations: LockOperations): void {
+function linkOrCopy(temporaryPath: string, path: string, operations: LockOperations): void {
   try {
-    operations.link(own, path);
+    operations.link(temporaryPath, path);
   } catch (error) {
     if (systemErrorCode(error) === 'EEXIST') throw error;
-    writeFileSync(path, readFileSync(own), { flag: 'wx', mode: 0o600 });
+    writeFileSync(path, readFileSync(temporaryPath), { flag: 'wx', mode: 0o600 });
   }
 }
 

@@ -30,7 +30,7 @@ import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { acquireLockFile } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
 import { PendingSyncTracker, NodeFile, writeFully } from './node-file.ts';
-import { isPowerMarkValid, writePowerMark } from './power-mark.ts';
+import { isPowerLossMarkerValid, writePowerLossMarker } from './power-mark.ts';
 
 const openFlags: Readonly<Record<OpenMode, number>> = {
   read: constants.O_RDONLY,
@@ -88,8 +88,8 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     writeFileAtomic: (path, bytes) => run(path, 'write', () => writeFileAtomic(path, bytes)),
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
     setModifiedMs: (path, ms) => run(path, 'set time', () => utimesSync(path, ms / 1000, ms / 1000)),
-    markPower: (path) => run(path, 'write', () => writePowerMark(path)),
-    hasKeptPower: isPowerMarkValid,
+    markPower: (path) => run(path, 'write', () => writePowerLossMarker(path)),
+    hasKeptPower: isPowerLossMarkerValid,
     volume: (path) =>
       run(path, 'read volume size', () => {
         const { bsize, blocks, bavail } = statfsSync(path);

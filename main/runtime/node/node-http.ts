@@ -14,7 +14,7 @@ import { createTunnelAgent, proxyRefusedError, proxyUnreachableError, startProxy
 import { readTrustedCaCertificates } from './system-authorities.ts';
 
 /** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
-export type HttpTls = {
+export type HttpTlsCertificates = {
   readonly trusted: string | null;
   readonly certificateChain: string | null;
   readonly privateKey: string | null;
@@ -46,11 +46,11 @@ const aliasLookupMsMax = 1000;
  * process alive.
  */
 export class HttpConnectionPool {
-  readonly #tls: HttpTls;
+  readonly #tls: HttpTlsCertificates;
   /** The HTTP agents, keyed by protocol and proxy. */
   readonly #agents = new Map<string, HttpAgent>();
 
-  constructor(tls: HttpTls = { trusted: null, certificateChain: null, privateKey: null }) {
+  constructor(tls: HttpTlsCertificates = { trusted: null, certificateChain: null, privateKey: null }) {
     this.#tls = tls;
   }
 
@@ -76,7 +76,7 @@ export class HttpConnectionPool {
   }
 }
 
-function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
+function contextOf({ trusted, certificateChain, privateKey }: HttpTlsCertificates) {
   try {
     return loadTlsModule().createSecureContext({
       ca: [...readTrustedCaCertificates(), ...(trusted === null ? [] : [trusted])],

@@ -82,10 +82,10 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
         const path = listenSocketPath(privateSockets, where.port);
         return listen(where, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
       }
-      const acceptor = new TlsAcceptor(ours(tls));
+      const acceptor = new TlsAcceptor(requireNodeTlsContext(tls));
       return listen(where, (socket) => acceptor.accept(socket, onConnection)).then((listener) => ({
         ...listener,
-        changeTls: (changed) => acceptor.use(ours(changed)),
+        changeTls: (changed) => acceptor.use(requireNodeTlsContext(changed)),
       }));
     },
     connect: (where) => {
@@ -101,7 +101,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
   };
 }
 
-function ours(context: TlsContext): NodeTlsContext {
+function requireNodeTlsContext(context: TlsContext): NodeTlsContext {
   if (context instanceof NodeTlsContext) return context;
   throw new TypeError('the TLS context belongs to another network');
 }

@@ -54,9 +54,9 @@ describe.each([
     await listen(other).next();
     other.signal('SIGKILL');
     expect(said).toEqual(['ready']);
-    const answer = next();
+    const reply = next();
     expect(child.signal('SIGCONT')).toBe(true);
-    expect(await answer).toBe('while it stands still');
+    expect(await reply).toBe('while it stands still');
     child.signal('SIGSTOP');
     const exited = new Promise((resolve) => child.onExit(resolve));
     child.signal('SIGKILL');

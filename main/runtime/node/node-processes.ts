@@ -7,7 +7,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { deferExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
-import { hasStopSignal, freezeCommand } from './cooperative-freeze.ts';
+import { supportsSigstop, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 
 const v8Major = Number.parseInt(process.versions.v8);
@@ -70,7 +70,7 @@ const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
  * Creates the real `Processes`. If `stopsBySignal` is false, children are frozen without SIGSTOP, as on Windows (see
  * cooperative-freeze.ts).
  */
-export function nodeProcesses({ stopsBySignal = hasStopSignal } = {}): Processes {
+export function nodeProcesses({ stopsBySignal = supportsSigstop } = {}): Processes {
   return {
     pid: process.pid,
     spawn: (options) => spawnChild(options, stopsBySignal),

@@ -8,7 +8,7 @@ import { nodePrograms } from './node-programs.ts';
 
 /** A shell script that starts two children and prints their pids. The second child leaves the process group. */
 const leaveChildren = 'sleep 600 & a=$!; b=$(setsid sh -c "sleep 600 >/dev/null 2>&1 & echo \\$!"); echo $a $b';
-const patience = { timeout: 20_000 };
+const pollOptions = { timeout: 20_000 };
 
 /** A zombie counts as ended, because some containers have no init process that reaps orphans. */
 function isRunning(pid: string): boolean {
@@ -32,13 +32,13 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
     await exited;
     const pids = lines.join(' ').split(' ');
     expect(pids).toHaveLength(2);
-    await expect.poll(() => pids.filter(isRunning), patience).toEqual([]);
+    await expect.poll(() => pids.filter(isRunning), pollOptions).toEqual([]);
   });
 
   test('child processes can finish their shutdown after SIGTERM has ended the start script', async () => {
     const service = `trap 'sleep 0.2; echo stopped; exit' TERM; echo ready; while :; do sleep 0.1; done`;
     const { program, lines, exited } = runScript(`sh -c "${service}" & wait`);
-    await expect.poll(() => lines, patience).toContain('ready');
+    await expect.poll(() => lines, pollOptions).toContain('ready');
     program.signal('SIGTERM');
     await exited;
     expect(lines).toContain('stopped');
@@ -56,6 +56,6 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
     const before = pids.filter(isRunning);
     owner.kill('SIGKILL');
     expect(before).toHaveLength(3);
-    await expect.poll(() => pids.filter(isRunning), patience).toEqual([]);
+    await expect.poll(() => pids.filter(isRunning), pollOptions).toEqual([]);
   });
 });

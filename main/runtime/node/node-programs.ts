@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '../../core/error-message.ts';
-import { hasStopSignal } from './cooperative-freeze.ts';
-import { ProgramGuardian, signalProcess, type ProcessFamily } from './program-guardian.ts';
+import { supportsSigstop } from './cooperative-freeze.ts';
+import { ProgramGuardian, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
 import { buildWindowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 
@@ -24,7 +24,7 @@ const shutdownPollMs = 50;
 export function nodePrograms(): Programs {
   const guardian = new ProgramGuardian();
   return {
-    canFreeze: hasStopSignal,
+    canFreeze: supportsSigstop,
     start: (command) => {
       const family = guardian.createFamily();
       try {
@@ -71,7 +71,7 @@ class NodeProgram implements Program {
   readonly #child: ChildProcess;
   readonly #onLine: ((line: string) => void)[] = [];
   readonly #onExit: ((exit: ProgramExit) => void)[] = [];
-  readonly #family: ProcessFamily;
+  readonly #family: ProgramProcessTree;
   #exit: ProgramExit | null = null;
   #isShuttingDown = false;
   /**
@@ -80,7 +80,7 @@ class NodeProgram implements Program {
    */
   #isSwept = false;
 
-  constructor(child: ChildProcess, family: ProcessFamily) {
+  constructor(child: ChildProcess, family: ProgramProcessTree) {
     this.#child = child;
     this.#family = family;
     if (child.pid !== undefined) family.adopt(child.pid);
@@ -143,7 +143,7 @@ function signalGroup(child: ChildProcess, name: NodeJS.Signals): boolean {
   if (child.pid === undefined) return false;
   try {
     if (!isWindows) return process.kill(-child.pid, name);
-    if (!hasStopSignal && (name === 'SIGSTOP' || name === 'SIGCONT')) return false;
+    if (!supportsSigstop && (name === 'SIGSTOP' || name === 'SIGCONT')) return false;
     // Windows has no process groups, so use taskkill to end the whole process tree.
     spawn('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore', windowsHide: true });
     return true;

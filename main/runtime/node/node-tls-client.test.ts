@@ -7,7 +7,7 @@ import { getTestCertificates, type TestCertificates } from '../../../tests/suppo
 import { createTemporaryDirectory } from '../../../tests/support/cluster.ts';
 import { createAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
 import type { Connection, Listener } from '../runtime.ts';
-import type { ClientTls, ServerTls, TlsIdentity } from '../tls.ts';
+import type { ClientTlsSettings, ServerTlsSettings, TlsIdentity } from '../tls.ts';
 import { deferExtraCaCertificates } from './extra-authorities.ts';
 import { nodeNetwork } from './node-network.ts';
 
@@ -28,7 +28,7 @@ const valid = { startsMs: Date.now() - 1000, endsMs: Date.now() + 3_600_000 };
 const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3', ciphers: null } as const;
 
 /** Starts a TLS echo server and resolves to its port. */
-async function echo(changes: Partial<ServerTls> = {}): Promise<number> {
+async function echo(changes: Partial<ServerTlsSettings> = {}): Promise<number> {
   const { authority, broker } = await getTestCertificates();
   const tls = network.tlsContext({
     identity: identityOf(broker),
@@ -45,7 +45,7 @@ async function echo(changes: Partial<ServerTls> = {}): Promise<number> {
   return listener.port;
 }
 
-async function open(port: number, changes: Partial<ClientTls> = {}, host = '127.0.0.1'): Promise<Connection> {
+async function open(port: number, changes: Partial<ClientTlsSettings> = {}, host = '127.0.0.1'): Promise<Connection> {
   const { authority, client } = await getTestCertificates();
   const tls = network.clientTlsContext({
     identity: identityOf(client),
@@ -58,7 +58,7 @@ async function open(port: number, changes: Partial<ClientTls> = {}, host = '127.
 }
 
 /** Sends the text and resolves to the reply. Rejects with the close reason if the connection closes first. */
-function said(connection: Connection, text: string): Promise<string> {
+function sendAndReceive(connection: Connection, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const onData = (chunk: Buffer): void => {
       resolve(chunk.toString());
@@ -85,13 +85,13 @@ describe('an outgoing TLS connection', () => {
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
     const port = await echo({ trusted: null, clientAuth: 'required' });
-    expect(await said(await open(port, { trusted: null }), 'hello')).toBe('hello');
+    expect(await sendAndReceive(await open(port, { trusted: null }), 'hello')).toBe('hello');
   });
 
   it.each(['none', 'requested', 'required'] as const)(
     'carries data in both directions with clientAuth %s',
     async (clientAuth) => {
-      expect(await said(await open(await echo({ clientAuth })), 'hello')).toBe('hello');
+      expect(await sendAndReceive(await open(await echo({ clientAuth })), 'hello')).toBe('hello');
     },
   );
 
@@ -111,13 +111,15 @@ describe('an outgoing TLS connection', () => {
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });
     const port = await echo({ identity: identityOf(elsewhere) });
     await expect(open(port)).rejects.toThrow(/it is not for this host/);
-    expect(await said(await open(port, { checksHost: false }), 'hello')).toBe('hello');
+    expect(await sendAndReceive(await open(port, { checksHost: false }), 'hello')).toBe('hello');
   });
 
   it('reports a handshake error if the server rejects the client certificate', async () => {
     const { stranger } = await getTestCertificates();
     const port = await echo({ clientAuth: 'required' });
-    const refused = open(port, { identity: identityOf(stranger) }).then((connection) => said(connection, 'hello'));
+    const refused = open(port, { identity: identityOf(stranger) }).then((connection) =>
+      sendAndReceive(connection, 'hello'),
+    );
     await expect(refused).rejects.toMatchObject({ code: 'handshake' });
   });
 

@@ -7,9 +7,9 @@ import type { ConnectionOptions, SecureContext, SecureContextOptions, TlsOptions
 import { present } from '../../core/assert.ts';
 import {
   TlsError,
-  type ClientTls,
+  type ClientTlsSettings,
   type ClientTlsContext,
-  type ServerTls,
+  type ServerTlsSettings,
   type TlsContext,
   type TlsIdentity,
   type TlsSettings,
@@ -26,7 +26,7 @@ export class NodeTlsContext implements TlsContext {
   readonly certificate: Uint8Array;
   readonly certificateEndsMs: number;
   readonly certificateHosts: readonly string[];
-  readonly clientAuth: ServerTls['clientAuth'];
+  readonly clientAuth: ServerTlsSettings['clientAuth'];
   readonly options: TlsOptions;
   /** The listener's own certificate, followed by any issuer certificates that were provided with it. */
   readonly #chain: readonly X509Certificate[];
@@ -34,7 +34,7 @@ export class NodeTlsContext implements TlsContext {
   readonly #trusted: readonly X509Certificate[] | null;
 
   /** Builds the server context. Throws TlsError if a key, certificate or cipher is unusable. */
-  constructor(tls: ServerTls) {
+  constructor(tls: ServerTlsSettings) {
     checkParts(tls);
     this.clientAuth = tls.clientAuth;
     this.options = {
@@ -101,7 +101,7 @@ export class NodeClientTlsContext implements ClientTlsContext {
   readonly options: ConnectionOptions;
 
   /** Builds the client context. Throws TlsError if a key, certificate or cipher is unusable. */
-  constructor(tls: ClientTls) {
+  constructor(tls: ClientTlsSettings) {
     checkParts(tls);
     const context = secureContext(
       {
@@ -116,7 +116,7 @@ export class NodeClientTlsContext implements ClientTlsContext {
   }
 }
 
-type Tls = ServerTls | ClientTls;
+type Tls = ServerTlsSettings | ClientTlsSettings;
 
 function checkParts({ identity, trusted }: Tls): void {
   if (identity !== null) checkIdentity(identity);

@@ -3,7 +3,13 @@
 
 import { RateLimiter, type RateLimit } from '../rate-limiter.ts';
 import type { Clock } from '../runtime.ts';
-import { HttpConnectionPool, sendHttp, type HttpRequest, type HttpResponse, type HttpTls } from './node-http.ts';
+import {
+  HttpConnectionPool,
+  sendHttp,
+  type HttpRequest,
+  type HttpResponse,
+  type HttpTlsCertificates,
+} from './node-http.ts';
 
 /**
  * The default limit is a third of Confluent Cloud's limit of 75 reads per second, which all clients of a registry
@@ -24,7 +30,7 @@ export class PacedHttpClient {
   readonly #rateLimit: RateLimit;
   readonly #limiters = new Map<string, RateLimiter>();
 
-  constructor(clock: Clock, tls: HttpTls, rateLimit = defaultRateLimit) {
+  constructor(clock: Clock, tls: HttpTlsCertificates, rateLimit = defaultRateLimit) {
     this.#rateLimit = rateLimit;
     this.#clock = clock;
     this.#connections = new HttpConnectionPool(tls);

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { isOnLocalFileSystem } from './file-systems.ts';
 
-export function writePowerMark(path: string): void {
+export function writePowerLossMarker(path: string): void {
   const descriptor = openSync(path, 'a', 0o600);
   try {
     ftruncateSync(descriptor, 0);
@@ -20,7 +20,7 @@ export function writePowerMark(path: string): void {
  * Whether the mark was written during the current boot, and the device has stayed attached since. Always false on
  * Windows, and for network file systems on Linux.
  */
-export function isPowerMarkValid(path: string): boolean {
+export function isPowerLossMarkerValid(path: string): boolean {
   let descriptor: number;
   try {
     descriptor = openSync(path, 'r');
@@ -40,21 +40,21 @@ export function isPowerMarkValid(path: string): boolean {
  * the file invalid. Returns null if the boot id is unknown or, on Linux, the file system is not local.
  */
 function markContents(descriptor: number): string | null {
-  const run = currentBootId();
-  if (run === null) return null;
+  const bootId = currentBootId();
+  if (bootId === null) return null;
   const { dev, ino } = fstatSync(descriptor);
-  const connection = diskSequenceOf(dev);
-  if (connection === null && process.platform === 'linux' && !isOnLocalFileSystem(descriptor)) return null;
-  return `${run} ${dev}:${ino} ${connection ?? '-'}\n`;
+  const diskSequence = diskSequenceOf(dev);
+  if (diskSequence === null && process.platform === 'linux' && !isOnLocalFileSystem(descriptor)) return null;
+  return `${bootId} ${dev}:${ino} ${diskSequence ?? '-'}\n`;
 }
 
-let knownRun: string | null | undefined;
+let cachedBootId: string | null | undefined;
 
 function currentBootId(): string | null {
-  return (knownRun ??= readRun());
+  return (cachedBootId ??= readBootId());
 }
 
-function readRun(): string | null {
+function readBootId(): string | null {
   try {
     if (process.platform === 'linux') return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim() || null;
     if (process.platform !== 'darwin') return null;

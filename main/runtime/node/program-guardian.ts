@@ -52,7 +52,7 @@ foreach ($id in $running.Keys) { Stop-Descendants $all $id $running[$id] ([long]
 const isWindows = process.platform === 'win32';
 
 /** All processes that belong to one run of a program: the first process and its descendants. */
-export type ProcessFamily = {
+export type ProgramProcessTree = {
   /** Variables that must be added to the program's environment. */
   readonly env: Readonly<Record<string, string>>;
   /** Registers the program's first process. */
@@ -83,7 +83,7 @@ export class ProgramGuardian {
    * Prepares the tracking of one program's processes, and starts the guardian if it is not running. Call it immediately
    * before spawning the program.
    */
-  createFamily(): ProcessFamily {
+  createFamily(): ProgramProcessTree {
     this.#process ??= this.#spawn();
     const value = `${++this.#count}.`;
     const older = new Set(listLinuxProcesses());

@@ -10,7 +10,7 @@ import { isDeviceBacked } from './file-systems.ts';
 /** The system call that syncs a single file. */
 type SyncOneFile = (descriptor: number, done: (error: Error | null) => void) => void;
 
-type Waiting = {
+type QueuedSync = {
   readonly descriptor: number;
   readonly alone: SyncOneFile;
   resolve(): void;
@@ -34,10 +34,10 @@ const fileSystemSyncThreshold = 200;
 
 export class SyncBatcher {
   readonly #fileSystems: FileSystemSyncOperations;
-  #waiting: Waiting[] = [];
+  #waiting: QueuedSync[] = [];
   #runningCount = 0;
-  #isGathering = false;
-  #mayGather = true;
+  #isSyncingFileSystems = false;
+  #canSyncFileSystems = true;
 
   constructor(fileSystems: FileSystemSyncOperations) {
     this.#fileSystems = fileSystems;
@@ -54,8 +54,8 @@ export class SyncBatcher {
   }
 
   #startNext(): void {
-    if (this.#isGathering) return;
-    if (this.#waiting.length >= fileSystemSyncThreshold && this.#mayGather) {
+    if (this.#isSyncingFileSystems) return;
+    if (this.#waiting.length >= fileSystemSyncThreshold && this.#canSyncFileSystems) {
       void this.#syncAll(this.#waiting.splice(0));
       return;
     }
@@ -66,7 +66,7 @@ export class SyncBatcher {
     }
   }
 
-  #syncOne({ descriptor, alone, resolve, reject }: Waiting): void {
+  #syncOne({ descriptor, alone, resolve, reject }: QueuedSync): void {
     this.#runningCount++;
     alone(descriptor, (error) => {
       this.#runningCount--;
@@ -80,11 +80,11 @@ export class SyncBatcher {
    * Syncs a batch of files by syncing their file systems. Syncs that are requested in the meantime wait for the next
    * batch, because this batch may not cover their latest writes.
    */
-  async #syncAll(files: readonly Waiting[]): Promise<void> {
-    this.#isGathering = true;
+  async #syncAll(files: readonly QueuedSync[]): Promise<void> {
+    this.#isSyncingFileSystems = true;
     const unsafe = await this.#syncFileSystems(files).catch(() => files);
-    this.#mayGather = unsafe.length === 0;
-    this.#isGathering = false;
+    this.#canSyncFileSystems = unsafe.length === 0;
+    this.#isSyncingFileSystems = false;
     // Individually sync the files that the file system sync did not make durable, so that each of them gets its own
     // result.
     for (const each of unsafe) this.#syncOne(each);
@@ -95,15 +95,15 @@ export class SyncBatcher {
    * Syncs the file systems that contain the files. Returns the files that are still not durable and need an individual
    * sync.
    */
-  async #syncFileSystems(files: readonly Waiting[]): Promise<readonly Waiting[]> {
-    const byDevice = new Map<number, Waiting[]>();
+  async #syncFileSystems(files: readonly QueuedSync[]): Promise<readonly QueuedSync[]> {
+    const byDevice = new Map<number, QueuedSync[]>();
     for (const file of files) {
       const device = this.#fileSystems.deviceOf(file.descriptor);
       const group = byDevice.get(device);
       if (group === undefined) byDevice.set(device, [file]);
       else group.push(file);
     }
-    const unsafe: Waiting[] = [];
+    const unsafe: QueuedSync[] = [];
     for (const group of byDevice.values()) {
       if (!(await this.#fileSystems.syncFileSystem(group[0]?.descriptor ?? -1))) unsafe.push(...group);
       else for (const { resolve } of group) resolve();

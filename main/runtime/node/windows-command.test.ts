@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { buildWindowsCommand } from './windows-command.ts';
 
 const files = new Set(['C:\\node\\node.exe', 'C:\\node\\npm.cmd', 'C:\\work\\gradlew.bat', 'C:\\work\\bin\\run.cmd']);
-const surroundings = {
+const searchEnvironment = {
   path: 'C:\\windows;C:\\node',
   extensions: '.COM;.EXE;.BAT;.CMD',
   directory: 'C:\\work',
   exists: (path: string) => files.has(path),
 };
-const commandOf = (...command: string[]) => buildWindowsCommand(command, surroundings);
+const commandOf = (...command: string[]) => buildWindowsCommand(command, searchEnvironment);
 
 test('does not use cmd.exe for an .exe file or for a program that is not found', () => {
   expect(commandOf('node', 'app.js', 'a b')).toEqual({ file: 'node', args: ['app.js', 'a b'], isVerbatim: false });

@@ -47,11 +47,11 @@ function inShell(line: string, options: readonly string[] = shellOptions): Windo
 function findProgram(file: string, { path, extensions, directory, exists }: SearchEnvironment): string | null {
   const endings = /\.[^\\/.]+$/.test(file) ? ['', ...extensions.split(';')] : extensions.split(';');
   const folders = /[\\/]/.test(file) ? [''] : [directory, ...path.split(';').filter((each) => each !== '')];
-  const isWhole = /^([a-z]:|[\\/])/i.test(file);
+  const isAbsolute = /^([a-z]:|[\\/])/i.test(file);
   for (const folder of folders) {
     for (const ending of endings) {
       const name = `${file}${ending.toLowerCase()}`;
-      const candidate = folder !== '' ? `${folder}\\${name}` : isWhole ? name : `${directory}\\${name}`;
+      const candidate = folder !== '' ? `${folder}\\${name}` : isAbsolute ? name : `${directory}\\${name}`;
       if (exists(candidate)) return candidate;
     }
   }

@@ -9,15 +9,15 @@ import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /** The parts of a simulated node that its disk needs: the clock, and a check that the node is still alive. */
-export type DiskOwnerNode = { requireAlive(): void; readonly clock: Clock };
+export type SimulatedDiskOwner = { requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';
 
 export class SimulatedDiskView implements Disk {
   readonly #disk: SimulatedDisk;
-  readonly #user: DiskOwnerNode;
+  readonly #user: SimulatedDiskOwner;
 
-  constructor(disk: SimulatedDisk, user: DiskOwnerNode) {
+  constructor(disk: SimulatedDisk, user: SimulatedDiskOwner) {
     this.#disk = disk;
     this.#user = user;
   }

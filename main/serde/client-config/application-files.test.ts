@@ -10,7 +10,7 @@ import { ClientConfigError } from './config-entry.ts';
 const fixture = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
 
 /** Returns the profiles that the user must choose from for this configuration, each as `name address`. */
-function questionOf(text: string): readonly string[] {
+function offeredProfiles(text: string): readonly string[] {
   try {
     readClientConfig(text);
     return [];
@@ -66,7 +66,7 @@ describe.each(Object.entries(savedForms))('a configuration saved as %s', (_, sav
 
 test('requires a choice between Spring profiles, and does not use the production password for the test profile', () => {
   const text = fixture('spring-profiles.yml');
-  expect(questionOf(text)).toEqual(['prod prod.example:9093', 'test test.example:9092']);
+  expect(offeredProfiles(text)).toEqual(['prod prod.example:9093', 'test test.example:9092']);
   expect(readClientConfig(text, 'test')).toMatchObject({ ...addressOnly, bootstrap: 'test.example:9092' });
   expect(readClientConfig(text, 'prod')).toMatchObject({ user: 'prod-user', password: 'made-up-prod', unused: [] });
   expect(() => readClientConfig(text, 'dev')).toThrow('it has no profile "dev", only prod, test');
@@ -74,7 +74,7 @@ test('requires a choice between Spring profiles, and does not use the production
 
 test('requires a choice between Quarkus profiles', () => {
   const text = fixture('quarkus.properties');
-  expect(questionOf(text)).toEqual(['default dev.example:9092', 'prod prod.example:9093']);
+  expect(offeredProfiles(text)).toEqual(['default dev.example:9092', 'prod prod.example:9093']);
   expect(readClientConfig(text, 'default')).toMatchObject({ bootstrap: 'dev.example:9092', protocol: null });
   expect(readClientConfig(text, 'prod')).toMatchObject({ bootstrap: 'prod.example:9093', protocol: 'SASL_SSL' });
 });
@@ -84,7 +84,7 @@ test('evaluates Spring profile expressions, and offers only profiles that change
   const common = `spring.kafka.bootstrap-servers=a.example:1\n${part('debug', 'logging.level.root=debug')}`;
   expect(readClientConfig(common)).toMatchObject({ bootstrap: 'a.example:1', profile: null });
   const text = common + part('prod & eu | stage', 'spring.kafka.bootstrap-servers=b.example:1');
-  expect(questionOf(text)).toEqual(['default a.example:1', 'prod,eu b.example:1', 'stage b.example:1']);
+  expect(offeredProfiles(text)).toEqual(['default a.example:1', 'prod,eu b.example:1', 'stage b.example:1']);
 });
 
 test.each([
@@ -106,7 +106,7 @@ test.each([
     'prod',
   ],
 ])('keeps the settings of two clusters apart when they are written as %s', (_, text, first) => {
-  expect(questionOf(text)).toEqual([`${first} a.example:1`, 'test b.example:1']);
+  expect(offeredProfiles(text)).toEqual([`${first} a.example:1`, 'test b.example:1']);
   expect(readClientConfig(text, first)?.password).toBe('p');
   expect(readClientConfig(text, 'test')?.password).toBeNull();
 });
@@ -128,7 +128,7 @@ services:
   mail:
     environment:
       - KAFKA_BOOTSTRAP_SERVERS=kafka.example:29092`;
-  expect(questionOf(text)).toEqual(['shop kafka.example:29092', 'listener-host host.example:9092']);
+  expect(offeredProfiles(text)).toEqual(['shop kafka.example:29092', 'listener-host host.example:9092']);
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
@@ -156,7 +156,7 @@ test('reads Kubernetes variables, Secrets and files in a ConfigMap', () => {
   const secret = `data:\n  client.properties: ${btoa(fixture('kcat.conf'))}`;
   expect(readClientConfig(resource('Secret', secret))).toMatchObject({ user: 'alice' });
   const embedded = fixture('spring-profiles.yml').replaceAll(/^/gm, '    ');
-  expect(questionOf(resource('ConfigMap', `data:\n  application.yml: |\n${embedded}`))).toHaveLength(2);
+  expect(offeredProfiles(resource('ConfigMap', `data:\n  application.yml: |\n${embedded}`))).toHaveLength(2);
 });
 
 test('ignores the settings of components other than Kafka, and lists them as unused', () => {

@@ -39,7 +39,7 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly profiles: readonly ConfigProfile[];
 };
 
-const nothing: ClientConfig = {
+const emptyConfig: ClientConfig = {
   bootstrap: null,
   protocol: null,
   mechanism: null,
@@ -95,7 +95,7 @@ function readEventHubs(text: string): ClientConfig | null {
   const host = /^Endpoint=sb:\/\/([\w.-]+)\/?;[^\n]*SharedAccessKey=/i.exec(given)?.[1];
   if (host === undefined) return null;
   return {
-    ...nothing,
+    ...emptyConfig,
     bootstrap: `${host}:9093`,
     protocol: 'SASL_SSL',
     mechanism: 'PLAIN',

@@ -17,9 +17,10 @@ const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanage
  * and `YOUR_API_KEY`, and values that are encrypted.
  */
 export function isPlaceholder(value: string): boolean {
-  const whole = /^(?:<[^<>]+>(?::<[^<>]+>)?|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
+  const wholeValuePattern =
+    /^(?:<[^<>]+>(?::<[^<>]+>)?|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
   return (
-    whole.test(value.trim()) ||
+    wholeValuePattern.test(value.trim()) ||
     /\$\{[A-Za-z_][\w.-]*(?:[:?].*)?\}|\{\{.*\}\}|\$\([A-Z_]+\)|^\$[A-Z]+_[A-Z_]+$/.test(value)
   );
 }

@@ -7,7 +7,7 @@ import { normalizePemText } from './pem.ts';
 export type SettingLookup = (...names: readonly string[]) => string | null;
 
 /** A PEM, PKCS #12 or JKS file. `keyPath` is set when the private key is in a separate file. */
-export type StoreFile = {
+export type CertificateStoreFile = {
   readonly path: string;
   readonly password: string | null;
   readonly keyPassword: string | null;
@@ -20,8 +20,8 @@ export type ConfiguredCertificates = {
   readonly certificate: string | null;
   readonly privateKey: string | null;
   /** Files to load the certificates and key from, as an alternative to inline PEM. */
-  readonly trustStore: StoreFile | null;
-  readonly keyStore: StoreFile | null;
+  readonly trustStore: CertificateStoreFile | null;
+  readonly keyStore: CertificateStoreFile | null;
 };
 
 /**
@@ -31,7 +31,7 @@ export type ConfiguredCertificates = {
 export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
   const value: SettingLookup = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
   const pem: SettingLookup = (...names) => normalizePemText(value(...names) ?? '');
-  const store = (location: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
+  const store = (location: string | null, kind: 'truststore' | 'keystore'): CertificateStoreFile | null => {
     if (location === null) return null;
     // Strip the `file:` or `classpath:` prefix of a Spring resource URL.
     const path = location.replace(/^(?:file:(?:\/\/)?(?:\/(?=[A-Za-z]:))?|classpath:\/?)/, '');

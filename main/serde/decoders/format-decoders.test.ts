@@ -5,7 +5,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../generator/value-generator.ts';
 import { createMessageWriter, encodeJsonText, type WriterSchema } from '../schemas/message-writer.ts';
 import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
-import { decodeSchemaFramed, decodeWithSchema } from './registry-decoder.ts';
+import { decodeWithSchemaLookup, decodeWithSchema } from './registry-decoder.ts';
 import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
@@ -117,7 +117,7 @@ test.each([
 test('decodes a windowed key that has a registry schema', () => {
   const schema = { id: 1, kind: 'AVRO', text: '"string"', subject: 'counts-key', version: 1 } as const;
   const bytes = Buffer.from(`00000000010261${ten}`, 'hex');
-  const { text } = decodeSchemaFramed(
+  const { text } = decodeWithSchemaLookup(
     { topic: 'counts', part: 'key', bytes, header: null },
     { status: 'found', schema },
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeSchemaFramed, type RegisteredSchema, type SchemaLookup } from './registry-decoder.ts';
+import { decodeWithSchemaLookup, type RegisteredSchema, type SchemaLookup } from './registry-decoder.ts';
 import { findSchemaHeader, type RecordPart, schemaReferenceOf } from './schema-reference.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
@@ -41,7 +41,7 @@ function read(
   const lookup: SchemaLookup = found
     ? { status: 'found', schema: { ...found, id } }
     : { status: missing, reason: 'it is missing' };
-  return decodeSchemaFramed({ topic, part, bytes, header }, lookup);
+  return decodeWithSchemaLookup({ topic, part, bytes, header }, lookup);
 }
 
 test.each([

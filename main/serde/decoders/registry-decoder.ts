@@ -5,7 +5,7 @@ import { encodeHex } from '../../core/bytes.ts';
 import { decodeAs, type DecodeResult, confluentFramingBytes } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
-import { type RecordPart, withHeaderFraming } from './schema-reference.ts';
+import { type RecordPart, addFramingFromSchemaHeader } from './schema-reference.ts';
 
 export type RegisteredSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -46,7 +46,7 @@ const compiledMax = 200;
  * - the cluster has no registry;
  * - the bytes are a key, and the apparent schema id does not identify a matching key schema.
  */
-export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
+export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
   const { part, bytes, header } = framed;
   const mayBeLong = bytes.length === longBytes && header === null;
   if (lookup.status !== 'found') {
@@ -57,7 +57,7 @@ export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLooku
     return isLong ? guessLong(bytes, lookup.reason) : asHex(bytes, lookup.reason);
   }
   const { schema } = lookup;
-  const decoded = decodeWithSchema(schema, withHeaderFraming(bytes, header));
+  const decoded = decodeWithSchema(schema, addFramingFromSchemaHeader(bytes, header));
   if (mayBeLong && !belongsTo(schema, framed)) {
     const foreign = `schema ${schema.id} belongs to ${schema.subject}`;
     if (part === 'key' && (decoded.problem !== null || schema.subject.endsWith('-value'))) {
@@ -66,7 +66,8 @@ export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLooku
     if (decoded.problem === null) return { ...decoded, guess: `${foreign}, and the 8 bytes may be a long instead` };
   }
   if (decoded.problem === null) return decoded;
-  const decodeKey = (key: Uint8Array): DecodeResult => decodeWithSchema(schema, withHeaderFraming(key, header));
+  const decodeKey = (key: Uint8Array): DecodeResult =>
+    decodeWithSchema(schema, addFramingFromSchemaHeader(key, header));
   const windowed = part === 'key' ? guessWindowedKey(bytes, decodeKey) : null;
   return windowed ?? asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
 }
@@ -75,7 +76,7 @@ export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLooku
 export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
   const { part, bytes, header } = framed;
   if (part !== 'key' || bytes.length !== longBytes || header !== null) return false;
-  return decodeSchemaFramed(framed, lookup).kind === 'int64';
+  return decodeWithSchemaLookup(framed, lookup).kind === 'int64';
 }
 
 /** Decodes a key or value with a registry schema. `bytes` must include Confluent's framing. */

@@ -198,11 +198,11 @@ test('Protobuf: parses a schema with custom options on files, fields, extensions
 
 test('extracts the schema from a pasted registry response', () => {
   const schema = '{"type":"record","name":"R","fields":[{"name":"x","type":"int"}]}';
-  const answer = { subject: 'orders-value', version: 1, id: 3, schema };
-  for (const text of [JSON.stringify(answer), JSON.stringify({ schema }), JSON.stringify(schema)]) {
+  const response = { subject: 'orders-value', version: 1, id: 3, schema };
+  for (const text of [JSON.stringify(response), JSON.stringify({ schema }), JSON.stringify(schema)]) {
     expect(textOf('avro', text, '00000000030e')).toBe('{"x":7}');
   }
-  const other = JSON.stringify({ ...answer, schemaType: 'PROTOBUF', schema: 'message M { int32 a = 1; }' });
+  const other = JSON.stringify({ ...response, schemaType: 'PROTOBUF', schema: 'message M { int32 a = 1; }' });
   expect(textOf('protobuf', other, '0807')).toBe('{"a":7}');
   expect(checkSchema('avro', other).problem).toBe('this schema is written in Protobuf: choose that language');
 });
@@ -210,12 +210,15 @@ test('extracts the schema from a pasted registry response', () => {
 test('Avro: accepts a schema and its references in either order, and names missing references', () => {
   const money = '{"type":"record","name":"Money","namespace":"shop","fields":[{"name":"cents","type":"long"}]}';
   const order = '{"type":"record","name":"Order","namespace":"shop","fields":[{"name":"total","type":"Money"}]}';
-  const answer = JSON.stringify({ schema: order, references: [{ name: 'shop.Money', subject: 'money', version: 1 }] });
+  const response = JSON.stringify({
+    schema: order,
+    references: [{ name: 'shop.Money', subject: 'money', version: 1 }],
+  });
   const long = 'c2e88d86b7fec3ac2e';
-  for (const text of [`${money}\n${order}`, `${order}\n${money}`, `${answer}\n${money}`]) {
+  for (const text of [`${money}\n${order}`, `${order}\n${money}`, `${response}\n${money}`]) {
     expect(textOf('avro', text, long)).toBe('{"total":{"cents":1669859068457630241}}');
   }
-  expect(checkSchema('avro', answer).problem).toContain('the schema refers to shop.Money: paste it, too');
+  expect(checkSchema('avro', response).problem).toContain('the schema refers to shop.Money: paste it, too');
 });
 
 test('falls back to automatic decoding when the saved schema no longer exists', () => {

@@ -48,7 +48,7 @@ export type Decoder = {
 };
 
 const schemaPrefix = 'schema:';
-export const savedKindLabels = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
+export const savedSchemaKindLabels = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
 
 const builtIn: readonly Decoder[] = [
   ...decoderNames.map((name) => ({
@@ -122,7 +122,7 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
   if (known) return known;
   const decoder: Decoder = {
     id: `${schemaPrefix}${schema.name}`,
-    label: `${schema.name} (${savedKindLabels[schema.kind]})`,
+    label: `${schema.name} (${savedSchemaKindLabels[schema.kind]})`,
     decode: readerOf(schema),
   };
   compiled.set(schema, decoder);

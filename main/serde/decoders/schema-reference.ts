@@ -12,7 +12,7 @@ export type SchemaReference = number | string;
 const guidBytes = 16;
 
 /** The headers that identify the schema when a client writes the payload without framing. */
-export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
+export const schemaHeaderNames = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
 /**
  * Returns the value of the record header that identifies the schema of the key or value, or null if there is none. If
@@ -23,7 +23,7 @@ export function findSchemaHeader<Value>(
   headers: readonly { readonly key: string; readonly value: Value | null }[],
 ): Value | null {
   if (headers.length === 0) return null;
-  return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
+  return headers.findLast(({ key }) => key === schemaHeaderNames[part])?.value ?? null;
 }
 
 /**
@@ -31,13 +31,13 @@ export function findSchemaHeader<Value>(
  * neither has one.
  */
 export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
-  const named = header && (guidOf(header) ?? schemaIdOf(header));
+  const named = header && (schemaGuidFromHeader(header) ?? schemaIdOf(header));
   // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
   return named ?? (schemaIdOf(bytes) || null);
 }
 
 /** Returns the schema GUID in a schema header, or null if the header contains none. */
-export function guidOf(header: Uint8Array): string | null {
+export function schemaGuidFromHeader(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
   const digits = encodeHex(header.subarray(1, 1 + guidBytes));
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
@@ -47,9 +47,10 @@ export function guidOf(header: Uint8Array): string | null {
  * Converts a payload whose schema is identified by a record header to the equivalent bytes with Confluent's framing.
  * Returns the bytes unchanged if there is no valid schema header.
  */
-export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
+export function addFramingFromSchemaHeader(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
   const indexesAt =
-    header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);
+    header &&
+    (schemaGuidFromHeader(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);
   if (header === null || !indexesAt) return bytes;
   // Build the framing with a schema id of zero. The id is not needed, because the schema has already been looked up
   // through the header.

@@ -3,14 +3,14 @@
 
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import {
-  companies,
+  sampleCompanies,
   firstNames,
   lastNames,
   sampleLocations,
   sampleWords,
-  products,
+  sampleProducts,
   sampleSentences,
-  streets,
+  sampleStreets,
   type SampleLocation,
 } from './people-and-places.ts';
 
@@ -144,11 +144,11 @@ const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
   [/\b(?:language|locale)\b/, ({ place }) => place.language],
   [/\btime ?zone\b/, ({ place }) => place.timeZone],
   [/\b(?:zip|postal|postcode|post code)\b/, (_, it) => String(10_000 + it.random.below(89_999))],
-  [/\b(?:street|address)\b/, (_, it) => `${1 + it.random.below(120)} ${it.pick(streets)}`],
+  [/\b(?:street|address)\b/, (_, it) => `${1 + it.random.below(120)} ${it.pick(sampleStreets)}`],
   [/\b(?:region|zone)$/, (_, it) => it.pick(['eu-west', 'eu-central', 'us-east', 'us-west', 'ap-south'])],
   [
     /\b(?:company|organi[sz]ation|employer|vendor|supplier|merchant|shop|store)(?: name)?$/,
-    (_, it) => it.pick(companies),
+    (_, it) => it.pick(sampleCompanies),
   ],
   [/\b(?:status|state|stage|phase)$/, (_, it) => it.pick(['new', 'paid', 'packed', 'shipped', 'delivered'])],
   [/\bcolou?r$/, (_, it) => it.pick(['red', 'green', 'blue', 'black', 'white'])],
@@ -159,7 +159,7 @@ const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
     (_, it) => it.pick(['home', 'garden', 'sports', 'books', 'music']),
   ],
   [/\bsku$|\barticle(?: number)?$/, (_, it) => `SKU-${10_000 + it.random.below(89_999)}`],
-  [/\b(?:product|item|article|title)(?: name)?$/, (_, it) => it.pick(products)],
+  [/\b(?:product|item|article|title)(?: name)?$/, (_, it) => it.pick(sampleProducts)],
   [/\b(?:description|comment|notes?|text|message|body|reason|remark|summary)$/, (_, it) => it.pick(sampleSentences)],
   [/\b(?:date|birthday)$|\bday$/, ({ words }, it) => isoOf(it.timestampMs(words)).slice(0, 10)],
   [timestampNames, ({ words }, it) => isoOf(it.timestampMs(words))],

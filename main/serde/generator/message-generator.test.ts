@@ -42,12 +42,12 @@ test('takes the key from the chosen field of the value', () => {
 });
 
 test('rejects an unknown key field and lists the available fields', () => {
-  const slip = { kind: 'field', field: 'customerid' } as const;
-  expect(() => createMessageGenerator({ ...plan, key: slip }, seededRandom)).toThrow(
+  const misspelledKey = { kind: 'field', field: 'customerid' } as const;
+  expect(() => createMessageGenerator({ ...plan, key: misspelledKey }, seededRandom)).toThrow(
     'their fields are customerId, amount',
   );
   const value = { kind: 'template', template: '{"customerId":"{{uuid}}"}' } as const;
-  expect(() => createMessageGenerator({ ...plan, value, key: slip }, seededRandom)).toThrow(
+  expect(() => createMessageGenerator({ ...plan, value, key: misspelledKey }, seededRandom)).toThrow(
     'their fields are customerId',
   );
   expect(textOf(createMessageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);

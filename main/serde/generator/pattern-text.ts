@@ -140,7 +140,7 @@ class PatternReader {
   }
 
   #class(): string {
-    const isOther = this.#takes('^');
+    const isNegated = this.#takes('^');
     let characters = '';
     while (!this.#takes(']')) {
       const first = this.#character();
@@ -153,7 +153,7 @@ class PatternReader {
       const last = this.#character();
       for (let code = first.charCodeAt(0); code <= last.charCodeAt(0); code++) characters += String.fromCharCode(code);
     }
-    if (!isOther) return characters;
+    if (!isNegated) return characters;
     return [...`${letters}${digits}-`].filter((each) => !characters.includes(each)).join('');
   }
 }

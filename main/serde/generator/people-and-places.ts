@@ -75,7 +75,7 @@ export const sampleLocations: readonly SampleLocation[] = [
   location(['Sydney', 'Australia', 'AU'], ['AUD', 'Australia/Sydney', 'en'], [-33.87, 151.21]),
 ];
 
-export const streets = [
+export const sampleStreets = [
   'Mill Lane',
   'Station Road',
   'Park Avenue',
@@ -83,7 +83,7 @@ export const streets = [
   'Market Square',
   'Harbour Road',
 ] as const;
-export const companies = [
+export const sampleCompanies = [
   'Northwind',
   'Blue Harbour',
   'Acorn & Sons',
@@ -91,7 +91,7 @@ export const companies = [
   'Maple Works',
   'Brightwater',
 ] as const;
-export const products = [
+export const sampleProducts = [
   ...[
     'Desk lamp',
     'Coffee grinder',

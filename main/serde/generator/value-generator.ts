@@ -14,7 +14,7 @@ import { JsonValueGenerator } from './json-values.ts';
 import { generateProtoValue } from './proto-values.ts';
 import { generateWithinBudget } from './size-budget.ts';
 
-export type GenerateValue = (random: RandomSource) => Json;
+export type ValueGenerator = (random: RandomSource) => Json;
 
 /**
  * The maximum number of attempts to generate a valid value for a JSON Schema. A generated candidate can violate a
@@ -32,7 +32,7 @@ const [withoutExamplesFrom, minimalFrom] = [20, 25];
  * first one. If the schema is a single primitive, `name` serves as its field name. Throws InvalidSchema if the schema
  * is invalid. The returned function throws it if it finds no valid value.
  */
-export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
+export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): ValueGenerator {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO': {

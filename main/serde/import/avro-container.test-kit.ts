@@ -8,7 +8,7 @@ export type AvroBlock = { readonly count: number; readonly bytes: Uint8Array };
 const sync = Buffer.from('0123456789abcdef');
 
 /** Encodes the arguments as Avro values: a number as a long, and a string or bytes with a length prefix. */
-export function avroValues(...values: readonly (number | string | Uint8Array)[]): Uint8Array {
+export function encodeAvroValues(...values: readonly (number | string | Uint8Array)[]): Uint8Array {
   const writer = new ByteWriter();
   for (const value of values) {
     const bytes = typeof value === 'number' ? null : Buffer.from(value);
@@ -19,10 +19,10 @@ export function avroValues(...values: readonly (number | string | Uint8Array)[])
 }
 
 /** Builds an Avro container file. Blocks are compressed only if the codec is `deflate` or `snappy`. */
-export function avroFile(schema: unknown, codec: string, blocks: readonly AvroBlock[]): Buffer {
-  const header = avroValues(2, 'avro.schema', JSON.stringify(schema), 'avro.codec', codec, 0);
+export function buildAvroFile(schema: unknown, codec: string, blocks: readonly AvroBlock[]): Buffer {
+  const header = encodeAvroValues(2, 'avro.schema', JSON.stringify(schema), 'avro.codec', codec, 0);
   const compress = codec === 'deflate' ? deflateRawSync : codec === 'snappy' ? snappyLiterals : null;
-  const body = blocks.flatMap(({ count, bytes }) => [avroValues(count, compress?.(bytes) ?? bytes), sync]);
+  const body = blocks.flatMap(({ count, bytes }) => [encodeAvroValues(count, compress?.(bytes) ?? bytes), sync]);
   return Buffer.concat([Buffer.from('Obj\x01'), header, sync, ...body]);
 }
 

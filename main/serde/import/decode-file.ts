@@ -42,7 +42,9 @@ const pieceBytes = 1024 * 1024;
  * Detects a file's container format and text encoding. Throws UnreadableFile if the file is neither text nor a
  * supported container.
  */
-export async function sniffFile(source: Blob): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
+export async function detectContainerAndEncoding(
+  source: Blob,
+): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
   const { packaging, bytes } = await openFileContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }

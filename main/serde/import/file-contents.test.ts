@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { avroFile, avroValues } from './avro-container.test-kit.ts';
+import { buildAvroFile, encodeAvroValues } from './avro-container.test-kit.ts';
 import { openFileContents } from './file-contents.ts';
 import { fixtureSource, scanToEnd, importedRecords, importedTextRecords } from './import.test-kit.ts';
 import type { ImportSource } from './read-file.ts';
@@ -19,8 +19,8 @@ const recordOf = (fields: Record<string, unknown>) => ({
 });
 const order = recordOf({ id: 'long', name: 'string' });
 const blocks = [
-  { count: 2, bytes: avroValues(1, 'Zoë', 2, 'two\nlines') },
-  { count: 1, bytes: avroValues(3, '') },
+  { count: 2, bytes: encodeAvroValues(1, 'Zoë', 2, 'two\nlines') },
+  { count: 1, bytes: encodeAvroValues(3, '') },
 ];
 const orders = [
   { key: '1', value: '{"id":1,"name":"Zoë"}' },
@@ -38,21 +38,23 @@ test('imports an Avro container file that another library wrote', async () => {
 test.each(['null', 'deflate', 'snappy'])(
   'imports an Avro file with the codec %s, with or without gzip around it',
   async (codec) => {
-    const bytes = avroFile(order, codec, blocks);
+    const bytes = buildAvroFile(order, codec, blocks);
     expect(await importedTextRecords(sourceOf(bytes))).toEqual(orders);
     expect(await importedTextRecords(sourceOf(gzipSync(bytes)))).toEqual(orders);
   },
 );
 
 test('keeps the exact bytes of Avro fields that are mapped to the key and value', async () => {
-  const bytes = avroValues(0, Uint8Array.of(0, 255));
-  const backup = avroFile(recordOf({ key: ['null', 'bytes'], value: 'bytes' }), 'null', [{ count: 1, bytes }]);
+  const bytes = encodeAvroValues(0, Uint8Array.of(0, 255));
+  const backup = buildAvroFile(recordOf({ key: ['null', 'bytes'], value: 'bytes' }), 'null', [{ count: 1, bytes }]);
   const [record] = await importedRecords(sourceOf(backup));
   expect([record?.key, [...(record?.value ?? [])]]).toEqual([null, [0, 255]]);
 });
 
 test('imports each value of an Avro file with an array schema as one record', async () => {
-  const arrays = avroFile({ type: 'array', items: 'int' }, 'null', [{ count: 1, bytes: avroValues(2, 7, 8, 0) }]);
+  const arrays = buildAvroFile({ type: 'array', items: 'int' }, 'null', [
+    { count: 1, bytes: encodeAvroValues(2, 7, 8, 0) },
+  ]);
   expect(await importedTextRecords(sourceOf(arrays))).toEqual([{ key: null, value: '[7,8]' }]);
 });
 
@@ -64,7 +66,7 @@ test('imports a large gzip file, and detects the format from the file name witho
   expect(table).toMatchObject({ isComplete: true, view: { questions: ['head'], packaging: { isGzip: true } } });
 });
 
-const snappy = avroFile(order, 'snappy', blocks);
+const snappy = buildAvroFile(order, 'snappy', blocks);
 const noise = Buffer.concat(Array.from({ length: 64 }, (_, n) => createHash('sha256').update(`${n}`).digest()));
 
 test.each<[string, Uint8Array | string]>([
@@ -75,12 +77,12 @@ test.each<[string, Uint8Array | string]>([
   ['a tar archive', gzipSync(`${'orders.csv'.padEnd(257, '\0')}ustar`)],
   ['binary, and its format is not known', noise],
   ['gzip file is damaged', gzipSync('a\nb\n'.repeat(100)).subarray(0, -6)],
-  ['compressed with xz', avroFile(order, 'xz', blocks)],
-  ['ends inside the block after record 2', avroFile(order, 'null', blocks).subarray(0, -3)],
-  ['damaged: record 3', avroFile(order, 'null', [{ count: 3, bytes: avroValues(1, 'a', 2, 'b') }])],
-  ['bytes follow it', avroFile(order, 'null', [{ count: 1, bytes: avroValues(1, 'a', 2, 'b') }])],
+  ['compressed with xz', buildAvroFile(order, 'xz', blocks)],
+  ['ends inside the block after record 2', buildAvroFile(order, 'null', blocks).subarray(0, -3)],
+  ['damaged: record 3', buildAvroFile(order, 'null', [{ count: 3, bytes: encodeAvroValues(1, 'a', 2, 'b') }])],
+  ['bytes follow it', buildAvroFile(order, 'null', [{ count: 1, bytes: encodeAvroValues(1, 'a', 2, 'b') }])],
   ['checksum of a block is wrong', snappy.with(-17, (snappy.at(-17) ?? 0) ^ 1)],
-  ['schema of this Avro file cannot be used', avroFile('unknown', 'null', [])],
+  ['schema of this Avro file cannot be used', buildAvroFile('unknown', 'null', [])],
 ])('rejects a file with the reason "%s"', async (reason, bytes) => {
   await expect(scanToEnd(sourceOf(bytes))).rejects.toThrow(reason);
 });
@@ -101,6 +103,6 @@ test('limits the decompressed size of a file, a line and an Avro block', async (
   await expect(drain()).rejects.toThrow('more than 200 times its size');
   const line = Buffer.concat([gzipSync('a\n'), members(67)]);
   await expect(scanToEnd(sourceOf(line))).rejects.toThrow('a line of more than 64 MB');
-  const block = avroFile('bytes', 'deflate', [{ count: 1, bytes: Buffer.alloc(65 * megabyte) }]);
+  const block = buildAvroFile('bytes', 'deflate', [{ count: 1, bytes: Buffer.alloc(65 * megabyte) }]);
   await expect(scanToEnd(sourceOf(block))).rejects.toThrow('a block of more than 64 MB');
 });

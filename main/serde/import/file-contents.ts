@@ -4,7 +4,7 @@
 import { convertAvroToJsonLines, avroMagic } from './avro-container.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
-import { rejectBinaryFile, signatureBytes, startsWith, UnreadableFile } from './unreadable-file.ts';
+import { rejectBinaryFile, binaryCheckSampleBytes, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
 
 export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
 
@@ -37,11 +37,11 @@ export async function openFileContents(blob: Blob): Promise<FileContents> {
   }
   const bytesMax = Math.max(expansionLimit.bytes, blob.size * expansionLimit.factor);
   let bytes = new ByteQueue(slices());
-  const isGzip = startsWith(await bytes.peek(gzipMagic.length), gzipMagic);
+  const isGzip = hasMagicBytes(await bytes.peek(gzipMagic.length), gzipMagic);
   if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
-  const isAvro = startsWith(await bytes.peek(avroMagic.length), avroMagic);
+  const isAvro = hasMagicBytes(await bytes.peek(avroMagic.length), avroMagic);
   if (isAvro) bytes = new ByteQueue(limited(convertAvroToJsonLines(bytes), bytesMax));
-  else rejectBinaryFile(await bytes.peek(signatureBytes));
+  else rejectBinaryFile(await bytes.peek(binaryCheckSampleBytes));
   return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
 }
 

@@ -4,7 +4,7 @@
 
 import { isExportHeader } from '../records/record-text.ts';
 import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';
-import { detectLineEnd, LineReader, noCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
+import { detectLineEnd, LineReader, emptyCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 import {
   normalizeColumnNames,
   TableLineReader,
@@ -59,13 +59,14 @@ export const isRecordFieldName = (name: string): boolean => recordWords.has(name
 export function detectFormat(beginning: string, isWhole: boolean, fileName: string | null): ImportFormat {
   const isTable = /\.(csv|tsv)$/i.test(fileName ?? '');
   const declared = separatorLine.exec(beginning)?.[1];
-  if (declared !== undefined) return { kind: 'table', separator: declared, head: headOf(beginning, declared) };
+  if (declared !== undefined) return { kind: 'table', separator: declared, head: detectHeaderRow(beginning, declared) };
   const lines = linesOf(beginning).slice(0, 200);
   const json = jsonForm(beginning, isWhole, lines);
   if (json !== null) return json;
-  if (lines.every((line) => stamped.test(line)) && lines.length > 0) return { kind: 'keyed', separator: '\t' };
+  if (lines.every((line) => consoleMetadataPattern.test(line)) && lines.length > 0)
+    return { kind: 'keyed', separator: '\t' };
   const keyed = separators.find(
-    (separator) => lines.length > 0 && lines.every((line) => hasJsonBehind(line, separator)),
+    (separator) => lines.length > 0 && lines.every((line) => hasJsonAfterSeparator(line, separator)),
   );
   if (keyed !== undefined) return { kind: 'keyed', separator: keyed };
   // A file with a JSON extension is JSON even if it does not parse. Its errors must be reported instead of being
@@ -77,10 +78,10 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
     const [first = ''] = lines;
     const isHeaded = isTable || isRecordFieldName(first);
     return isHeaded && lines.length > 1
-      ? { kind: 'table', separator: ',', head: headOf(beginning, ',') }
+      ? { kind: 'table', separator: ',', head: detectHeaderRow(beginning, ',') }
       : { kind: 'lines' };
   }
-  const head = headOf(beginning, separator);
+  const head = detectHeaderRow(beginning, separator);
   // Require stronger evidence of a table in a .log or .txt file, because log lines can all have the same number of
   // commas by chance.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
@@ -101,7 +102,7 @@ export function buildImportFormat(kind: ImportFormatKind, beginning: string, isW
     case 'json':
       return jsonForm(beginning, isWhole, linesOf(beginning).slice(0, 200)) ?? { kind, byLine: true };
     case 'table':
-      return { kind, separator, head: headOf(beginning, separator) };
+      return { kind, separator, head: detectHeaderRow(beginning, separator) };
     case 'keyed':
       return { kind, separator: linesOf(beginning).every((line) => line.includes('\t')) ? '\t' : separator };
     case 'lines':
@@ -132,7 +133,7 @@ export function createRowReader(form: ImportFormat, layout: FileLayout): RowRead
     case 'json':
       return form.byLine ? new LineReader(layout.lineEnd, jsonToRow) : new JsonRowReader();
     case 'lines':
-      return new LineReader(layout.lineEnd, (line, text) => ({ line, text, cells: noCells, problem: null }));
+      return new LineReader(layout.lineEnd, (line, text) => ({ line, text, cells: emptyCells, problem: null }));
     case 'keyed':
       return new LineReader(layout.lineEnd, (line, text) => keyedRow(line, text, form.separator));
     case 'table':
@@ -162,9 +163,10 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
 /**
  * Matches a line that starts with kafka-console-consumer's optional metadata, such as `CreateTime:…` or `Partition:…`.
  */
-const stamped = /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
+const consoleMetadataPattern =
+  /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
 
-function hasJsonBehind(line: string, separator: string): boolean {
+function hasJsonAfterSeparator(line: string, separator: string): boolean {
   const at = line.indexOf(separator);
   const rest = line.slice(at + 1);
   return at >= 0 && /^[{[].*[}\]]$/.test(rest) && jsonToRow(0, rest).problem === null;
@@ -203,7 +205,7 @@ function tableOf(beginning: string, separator: string): Sample {
   const text = beginning.replace(separatorLine, '');
   const all = new TableLineReader(separator, detectLineEnd(beginning)).take(text, true);
   const filled = all.map(({ cells }) => cells.filter((cell) => cell !== null).length);
-  const typicalWidth = middleOf(filled);
+  const typicalWidth = median(filled);
   const first = filled.findIndex((count) => count > 1);
   const titles = typicalWidth > 1 && first > 0 && first <= titlesMax ? first : 0;
   const lines = all.slice(titles);
@@ -214,7 +216,7 @@ function tableOf(beginning: string, separator: string): Sample {
   return { titles, lines: lines.map((line) => ({ ...line, cells: line.cells.slice(0, width) })) };
 }
 
-const middleOf = (counts: readonly number[]): number =>
+const median = (counts: readonly number[]): number =>
   counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;
 
 /**
@@ -225,7 +227,7 @@ function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
     const valid = tableOf(beginning, separator).lines.filter(({ problem }) => problem === null);
     const counts = valid.map(({ cells }) => cells.length);
-    const typicalWidth = middleOf(counts);
+    const typicalWidth = median(counts);
     const matchingLines = counts.filter((count) => count === typicalWidth).length;
     // A first line that consists mostly of names such as `key` and `value` is strong evidence of a table.
     const head = valid[0]?.cells ?? [];
@@ -262,7 +264,7 @@ function mayNameColumns(names: readonly (string | null)[], others: readonly Tabl
 }
 
 /** Returns whether the first line is a header, or null if that is ambiguous. */
-function headOf(beginning: string, separator: string): boolean | null {
+function detectHeaderRow(beginning: string, separator: string): boolean | null {
   const [first, ...others] = tableOf(beginning, separator).lines;
   const names = first?.cells ?? [];
   const texts = names.flatMap((cell) => (cell === null || cell.trim() === '' ? [] : [cell.trim()]));

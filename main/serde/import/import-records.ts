@@ -121,7 +121,7 @@ export function rowToRecord(
   skipped = { key: false, value: false },
 ): ImportRecord {
   const { line } = row;
-  const failed = (problem: string): ImportRecord => ({ ...nothing, line, problem });
+  const failed = (problem: string): ImportRecord => ({ ...emptyRecord, line, problem });
   if (row.problem !== null) return failed(row.problem);
   const isJsonText = form.kind === 'json';
   const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
@@ -161,7 +161,7 @@ export function rowToRecord(
   }
 }
 
-const nothing = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
+const emptyRecord = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
 
 /**
  * Infers from the first unambiguous date whether the day or the month comes first. Returns null if there is no such
@@ -207,11 +207,12 @@ function hasKafkaTimestamps({ cells }: ImportRow, form: ImportFormat): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
 }
 
-function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
+function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafkaTimestamp: boolean): Timestamp | null {
   // Strip the apostrophe that Highwater's CSV export puts before long numbers to keep spreadsheets from rounding them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
-  const parsedTime = isKafkasOwn && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
+  const parsedTime =
+    isKafkaTimestamp && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
   if (parsedTime === 'unclear')
     throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
   if (parsedTime === null) throw new RecordTextError(`"${text}" is not a time`);

@@ -3,8 +3,8 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
-import { findJsonValueEnd, type JsonExtent } from '../json/json-extent.ts';
-import { countLines, noCells, rowCharactersMax, type ImportRow, type RowReader } from './rows.ts';
+import { findJsonValueEnd, type JsonValueEnd } from '../json/json-extent.ts';
+import { countLines, emptyCells, rowCharactersMax, type ImportRow, type RowReader } from './rows.ts';
 
 /** Builds a row from one JSON value. An object's members become its cells. */
 export function jsonToRow(line: number, text: string): ImportRow {
@@ -12,7 +12,7 @@ export function jsonToRow(line: number, text: string): ImportRow {
   if (members !== null) {
     return { line, text, cells: new Map(members.map((member) => [member.name, member.text])), problem: null };
   }
-  return { line, text, cells: noCells, problem: jsonProblem(text) };
+  return { line, text, cells: emptyCells, problem: jsonProblem(text) };
 }
 
 function jsonProblem(text: string): string | null {
@@ -59,9 +59,9 @@ export class JsonRowReader implements RowReader {
         continue;
       }
       // Skip an invalid record by resuming at the next line that opens an object with the same indentation.
-      const next = this.#nextAlike(at);
+      const next = this.#findNextObjectAtSameIndent(at);
       const text = this.#text.slice(at, next);
-      rows.push({ line, text, cells: noCells, problem: 'a bracket or a quote that opens here never closes' });
+      rows.push({ line, text, cells: emptyCells, problem: 'a bracket or a quote that opens here never closes' });
       at = next;
     }
     lineAt(Math.min(at, this.#text.length));
@@ -73,7 +73,7 @@ export class JsonRowReader implements RowReader {
    * Returns the extent of a comment line. The whole line becomes one invalid row, so that a number in the comment is
    * not imported as a record.
    */
-  #restOfLine(at: number, isLast: boolean): JsonExtent {
+  #restOfLine(at: number, isLast: boolean): JsonValueEnd {
     const length = this.#text.slice(at).search(/[\r\n]/);
     if (length >= 0) return { end: at + length };
     return isLast ? { end: this.#text.length } : 'open';
@@ -91,7 +91,7 @@ export class JsonRowReader implements RowReader {
     return at;
   }
 
-  #nextAlike(at: number): number {
+  #findNextObjectAtSameIndent(at: number): number {
     const begin = this.#text.lastIndexOf('\n', at - 1) + 1;
     const indent = this.#text.slice(begin, at);
     const next = this.#text.indexOf(`\n${/^\s*$/.test(indent) ? indent : ''}{`, at);

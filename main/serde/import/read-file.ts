@@ -1,7 +1,13 @@
 // Detects the format of an import file and streams its rows. The encoding is guessed from the start of the file. If a
 // later byte contradicts the guess, `scanFile` (import-job.ts) corrects it before any record is written.
 
-import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
+import {
+  decodeFile,
+  EncodingError,
+  detectContainerAndEncoding,
+  type FileEncoding,
+  type TextChunk,
+} from './decode-file.ts';
 import type { FileContainerFlags } from './file-contents.ts';
 import { createRowReader } from './import-format.ts';
 import { rowCharactersMax, type ImportRow } from './rows.ts';
@@ -17,20 +23,20 @@ export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; re
 /**
  * The sample sizes to try, in order, until the sample contains a complete row. The first size is nearly always enough.
  */
-const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
+const sampleSizes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
 /** Detects a file's encoding, format and columns from its beginning. Throws UnreadableFile. */
 export async function inspectFile(
   { blob, fileName }: ImportSource,
   choices: FileImportChoices,
 ): Promise<InspectedFile> {
-  const sniffed = await sniffFile(blob);
+  const sniffed = await detectContainerAndEncoding(blob);
   const { packaging } = sniffed;
   let encoding = choices.encoding ?? sniffed.encoding;
   const innerName = fileName?.replace(/\.gz(?:ip)?$/i, '') ?? null;
   const known = packaging.isAvro ? ({ kind: 'json', byLine: true } as const) : null;
   let view: InspectedFile | null = null;
-  for (const bytes of beginningsBytes) {
+  for (const bytes of sampleSizes) {
     let piece: TextChunk;
     try {
       piece = await firstPiece(blob, encoding, bytes);
@@ -82,10 +88,10 @@ export async function* splitRows(
       );
     }
     const rows = reader.take(text, isLast);
-    yield { rows: isDamaged() ? rows.map(withoutDamage) : rows, readBytes, isLast };
+    yield { rows: isDamaged() ? rows.map(markInvalidIfDamaged) : rows, readBytes, isLast };
   }
 }
 
-function withoutDamage(row: ImportRow): ImportRow {
+function markInvalidIfDamaged(row: ImportRow): ImportRow {
   return row.text.includes('\ufffd') ? { ...row, problem: 'it holds bytes that are not UTF-8 text' } : row;
 }

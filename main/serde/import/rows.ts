@@ -26,7 +26,7 @@ export type RowReader = {
  */
 export const rowCharactersMax = 64 * 1024 * 1024;
 
-export const noCells: ReadonlyMap<string, string | null> = new Map();
+export const emptyCells: ReadonlyMap<string, string | null> = new Map();
 
 /** The character that ends a line: normally LF, or CR for a file from classic Mac OS. */
 export type LineEnd = '\n' | '\r';

@@ -1,7 +1,7 @@
 // Parses RFC 4180 CSV with any separator. An unclosed quote invalidates only its own line. No library is used, because
 // an import must distinguish `""` from an empty cell (null) and report the line number of each error. Pure.
 
-import { countLines, noCells, rowCharactersMax, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
+import { countLines, emptyCells, rowCharactersMax, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 
 export type TableLine = {
   readonly line: number;
@@ -167,20 +167,20 @@ export class TableRowReader implements RowReader {
   }
 
   #row({ line, text, cells, problem }: TableLine): ImportRow {
-    if (problem !== null) return { line, text, cells: noCells, problem };
+    if (problem !== null) return { line, text, cells: emptyCells, problem };
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;
     const count = extra > 0 ? columns.length + extra : cells.length;
     // A row with extra cells is invalid, but one that lacks its last cells is valid. The exception is a line with a
     // single cell, which is usually a note or the closing fence of a pasted Markdown block.
-    const isOther = extra > 0 || (cells.length === 1 && columns.length > 1);
+    const hasWrongCellCount = extra > 0 || (cells.length === 1 && columns.length > 1);
     const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;
     return {
       line,
       text,
       cells: new Map(named),
-      problem: isOther ? `it has ${words}, but the table has ${columns.length} columns` : null,
+      problem: hasWrongCellCount ? `it has ${words}, but the table has ${columns.length} columns` : null,
     };
   }
 }

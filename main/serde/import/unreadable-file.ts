@@ -48,11 +48,11 @@ const binaryFormats: readonly BinaryFormat[] = [
 ];
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
-export const signatureBytes = 8192;
+export const binaryCheckSampleBytes = 8192;
 /** The maximum fraction of control characters in a text file. In compressed data, the fraction is about a tenth. */
 const controlShareMax = 0.05;
 
-export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
+export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean {
   return String.fromCharCode(...bytes.subarray(at, at + magic.length)) === magic;
 }
 
@@ -64,10 +64,10 @@ export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
   // Accept a file without control characters as text, unless it is a PDF. Do not check it against the other signatures,
   // because ordinary text can start with one, such as "ORC".
-  if (controls === 0 && !startsWith(beginning, '%PDF-')) return;
+  if (controls === 0 && !hasMagicBytes(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(
-    ({ magic, at, contains }) => startsWith(beginning, magic, at) && (contains?.test(text) ?? true),
+    ({ magic, at, contains }) => hasMagicBytes(beginning, magic, at) && (contains?.test(text) ?? true),
   );
   if (format !== undefined) {
     throw new UnreadableFile(`This file is ${format.name}, which cannot be imported. ${format.advice}`);

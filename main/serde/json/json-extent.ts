@@ -5,7 +5,7 @@
  * Where a JSON value ends. `open` means that the text ends inside the value, and `broken` that a closing bracket does
  * not match the opening one.
  */
-export type JsonExtent = { readonly end: number } | 'open' | 'broken';
+export type JsonValueEnd = { readonly end: number } | 'open' | 'broken';
 
 const delimiter = /["{}[\]]/g;
 const scalarEnd = /[\s,\]}]/g;
@@ -14,7 +14,7 @@ const scalarEnd = /[\s,\]}]/g;
  * Finds the end of the JSON value that starts at `from`. `isLast` means that no more text will follow. Even a stray
  * closing bracket counts as a value, so a caller that loops over values always advances.
  */
-export function findJsonValueEnd(text: string, from: number, isLast: boolean): JsonExtent {
+export function findJsonValueEnd(text: string, from: number, isLast: boolean): JsonValueEnd {
   const first = text[from];
   if (first !== '{' && first !== '[' && first !== '"') {
     scalarEnd.lastIndex = from + 1;

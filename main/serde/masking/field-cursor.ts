@@ -13,12 +13,12 @@ type Shared = {
    * All cursors, keyed by their matching state. Fields in the same state share a cursor, so the number of cursors stays
    * bounded however many field names the records contain.
    */
-  readonly cursors: Map<string, FieldCursor>;
+  readonly cursors: Map<string, MaskPathCursor>;
 };
 
 const cachedChildrenMax = 1000;
 
-export class FieldCursor {
+export class MaskPathCursor {
   /** Whether a scalar at this position is masked. */
   readonly masks: boolean;
   /** True if this field and everything inside it can be copied unchanged. */
@@ -27,7 +27,7 @@ export class FieldCursor {
   /** Whether a masking path matches this field or an enclosing field. */
   readonly #isSelected: boolean;
   readonly #partial: readonly PartialMatch[];
-  readonly #children = new Map<string, FieldCursor>();
+  readonly #children = new Map<string, MaskPathCursor>();
   #maskedFieldPattern: RegExp | null | undefined;
 
   private constructor(shared: Shared, isSelected: boolean, partial: readonly PartialMatch[]) {
@@ -42,16 +42,16 @@ export class FieldCursor {
    * Returns the cursor for the root of a record. Whenever a path later matches a field, the path's text is added to
    * `matchedPaths`.
    */
-  static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): FieldCursor {
+  static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskPathCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
-    return new FieldCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
+    return new MaskPathCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
   }
 
   /**
    * Returns the cursor for a field inside this one. `alias` is a second name of the field, such as the JSON name of a
    * Protobuf field.
    */
-  child(name: string, alias = name): FieldCursor {
+  child(name: string, alias = name): MaskPathCursor {
     if (this.#partial.length === 0) return this;
     const key = alias === name ? name : `${name}\n${alias}`;
     const known = this.#children.get(key);
@@ -70,7 +70,7 @@ export class FieldCursor {
     const open = [...next].filter(([, match]) => !isComplete(match));
     const identity = JSON.stringify([isSelected, open.map(([id]) => id).sort()]);
     const partial = open.map(([, match]) => match);
-    const cursor = this.#shared.cursors.get(identity) ?? new FieldCursor(this.#shared, isSelected, partial);
+    const cursor = this.#shared.cursors.get(identity) ?? new MaskPathCursor(this.#shared, isSelected, partial);
     this.#shared.cursors.set(identity, cursor);
     if (this.#children.size < cachedChildrenMax) this.#children.set(key, cursor);
     return cursor;

@@ -4,7 +4,7 @@
 import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';
 import { endOfString } from '../json/json-extent.ts';
-import type { FieldCursor } from './field-cursor.ts';
+import type { MaskPathCursor } from './field-cursor.ts';
 import { looksPersonal } from './personal-fields.ts';
 import { maskText } from './text-masks.ts';
 import { Unmaskable } from './unmaskable.ts';
@@ -23,7 +23,7 @@ const space = /[ \t\r\n]*/y;
 const unquotedScalar = /[^,\]} \t\r\n]+/y;
 
 /** Masks the selected fields in a JSON text, which must be valid. */
-export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, schema?: JsonConstraints): string {
+export function maskJson(masks: ValueMasks, text: string, cursor: MaskPathCursor, schema?: JsonConstraints): string {
   let [at, copiedTo, result] = [0, 0, ''];
   const skip = (pattern: RegExp): void => {
     pattern.lastIndex = at;
@@ -39,7 +39,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
     result += text.slice(copiedTo, at - taken.length) + replacement;
     copiedTo = at;
   };
-  const visitMember = (field: FieldCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+  const visitMember = (field: MaskPathCursor, constraints: JsonConstraints | undefined, depth: number): void => {
     const quoted = takeScalar();
     const name = String(JSON.parse(quoted));
     const member = field.child(name);
@@ -49,7 +49,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
     at = text.indexOf(':', at) + 1;
     visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
   };
-  const visit = (field: FieldCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+  const visit = (field: MaskPathCursor, constraints: JsonConstraints | undefined, depth: number): void => {
     if (depth > depthMax) throw new Unmaskable('is nested too deeply');
     skip(space);
     const opening = text[at];
@@ -73,7 +73,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
   return result + text.slice(copiedTo);
 }
 
-function maskField(masks: ValueMasks, scalar: string, field: FieldCursor, constraints?: JsonConstraints): string {
+function maskField(masks: ValueMasks, scalar: string, field: MaskPathCursor, constraints?: JsonConstraints): string {
   const text = scalar.startsWith('"') ? String(JSON.parse(scalar)) : null;
   if (text !== null && (!field.masks || startsLikeJson(text))) {
     const masked = maskString(masks, text, field);
@@ -101,7 +101,7 @@ export function startsLikeJson(text: string): boolean {
  * Masks a string field of a JSON, Avro or Protobuf record. If the string holds JSON, as an outbox payload does, the
  * masking paths also select fields inside it.
  */
-export function maskString(masks: ValueMasks, text: string, field: FieldCursor): string {
+export function maskString(masks: ValueMasks, text: string, field: MaskPathCursor): string {
   const mayBeJson = startsLikeJson(text);
   if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
   if (field.masks) return maskText(masks, text);
@@ -114,7 +114,7 @@ export function maskString(masks: ValueMasks, text: string, field: FieldCursor):
  * Masks a bytes field of an Avro or Protobuf record. If the bytes hold JSON, the masking paths also select fields
  * inside it.
  */
-export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCursor): Uint8Array {
+export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
   if (field.masks) return masks.bytes(bytes);
@@ -126,6 +126,6 @@ export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCurs
  * Throws if non-JSON text, such as XML or a log line, appears to contain a field that should be masked. Fields in such
  * text cannot be masked individually, so copying the text would reveal the value.
  */
-function requireNoMaskedField(text: string, field: FieldCursor): void {
+function requireNoMaskedField(text: string, field: MaskPathCursor): void {
   if (field.hasMaskedFieldIn(text)) throw new Unmaskable('has a field to mask inside text that is not JSON');
 }

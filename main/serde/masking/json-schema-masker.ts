@@ -9,7 +9,7 @@ import { printJson } from '../json/json-tree.ts';
 import { formatDecimal, parseDecimal } from '../schemas/decimals.ts';
 import { detectSchemaDraft } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
-import type { FieldCursor } from './field-cursor.ts';
+import type { MaskPathCursor } from './field-cursor.ts';
 import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
 import { Unmaskable } from './unmaskable.ts';
 import type { ValueMasks } from './value-masks.ts';
@@ -35,7 +35,7 @@ export class JsonSchemaMasker {
     this.#lookup = dereference(this.#root);
   }
 
-  mask(text: string, cursor: FieldCursor): string {
+  mask(text: string, cursor: MaskPathCursor): string {
     if (!isJson(text)) throw new Unmaskable('is not valid JSON');
     const original: unknown = JSON.parse(text);
     const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));

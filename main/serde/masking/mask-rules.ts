@@ -92,7 +92,7 @@ export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
 }
 
 /** Returns the valid paths that apply to a topic. */
-export function maskPathsOfTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
+export function maskPathsForTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
   return paths
     .map(parseMaskPath)
     .flatMap((path) => (typeof path === 'string' || path.topics?.test(topic) === false ? [] : [path]));

@@ -18,8 +18,8 @@ import {
 } from '../schemas/protobuf/message-types.ts';
 import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
 import { scalarOfWrapperType, wireTypeOf } from '../schemas/protobuf/proto-reader.ts';
-import type { FieldCursor } from './field-cursor.ts';
-import { compoundMasks, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
+import type { MaskPathCursor } from './field-cursor.ts';
+import { wellKnownTypeMaskers, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
 import { Unmaskable } from './unmaskable.ts';
 import type { ValueMasks } from './value-masks.ts';
 
@@ -43,7 +43,7 @@ export class ProtoMasker {
    * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not
    * match the type, and Unmaskable if it cannot be masked safely.
    */
-  mask(payload: Uint8Array, type: MessageType, cursor: FieldCursor, depth = 0): Uint8Array {
+  mask(payload: Uint8Array, type: MessageType, cursor: MaskPathCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new Unmaskable('is nested too deeply');
     const written = readFields(new ByteReader(payload), null, depth);
     // Reject a message with fields that the schema does not declare. Their names are unknown, so they could be fields
@@ -56,7 +56,7 @@ export class ProtoMasker {
     const isWrapper = scalarOfWrapperType(type.fullName) !== null;
     const isTransparent = isWrapper || transparentTypes.test(type.fullName);
     const present = new Set(written.map(({ number }) => number));
-    const fields = new Map<number, readonly [MessageField, FieldCursor]>();
+    const fields = new Map<number, readonly [MessageField, MaskPathCursor]>();
     for (const field of type.fields.values()) {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
@@ -73,7 +73,7 @@ export class ProtoMasker {
     return out.written();
   }
 
-  #maskField(field: MessageField, written: WireField, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+  #maskField(field: MessageField, written: WireField, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
     const { type, mapKey, isRepeated } = field;
     const isPacked = isRepeated && written.wire === lengthDelimited && wireTypeOf(type) !== lengthDelimited;
     if (mapKey === null && !isPacked) return this.#maskSingle(type, written, cursor, out, depth);
@@ -86,7 +86,7 @@ export class ProtoMasker {
     writeLengthDelimited(out, inner.written());
   }
 
-  #maskSingle(type: ValueType, written: WireField, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+  #maskSingle(type: ValueType, written: WireField, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
     if (type.kind === 'message' && written.wire === groupWireTypes.start) {
       const body = cursor.isUntouched ? written.body : this.mask(written.body, type, cursor, depth + 1);
       return writeField(out, { ...written, body });
@@ -98,7 +98,7 @@ export class ProtoMasker {
     this.#maskValue(type, reader, cursor, out, depth);
   }
 
-  #maskValue(type: ValueType, reader: ByteReader, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+  #maskValue(type: ValueType, reader: ByteReader, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
     if (type.kind === 'scalar') maskProtoScalar(this.#masks, type.name, cursor, reader, out);
     else if (type.kind === 'enum') maskProtoEnum(this.#masks, type, reader, out);
     else writeLengthDelimited(out, this.mask(readLengthDelimited(reader), type, cursor, depth + 1));
@@ -112,7 +112,7 @@ export class ProtoMasker {
     keyName: ScalarName,
     type: ValueType,
     parts: readonly WireField[],
-    map: FieldCursor,
+    map: MaskPathCursor,
     out: ByteWriter,
     depth: number,
   ): void {
@@ -133,7 +133,7 @@ export class ProtoMasker {
   #maskWellKnown(
     type: MessageType,
     written: readonly WireField[],
-    cursor: FieldCursor,
+    cursor: MaskPathCursor,
     out: ByteWriter,
     depth: number,
   ): boolean {
@@ -162,11 +162,11 @@ export class ProtoMasker {
         encodeTwosComplement(this.#masks.integer(decodeTwosComplement(contentsOf(last(1, lengthDelimited))))),
       );
     }
-    if (!Object.hasOwn(compoundMasks, type.fullName)) return false;
+    if (!Object.hasOwn(wellKnownTypeMaskers, type.fullName)) return false;
     const integers = [...type.fields.keys()].map((number) =>
       BigInt.asIntN(64, new ByteReader(last(number, 0).body).varint('an integer')),
     );
-    for (const [at, value] of compoundMasks[type.fullName]?.(this.#masks, integers).entries() ?? []) {
+    for (const [at, value] of wellKnownTypeMaskers[type.fullName]?.(this.#masks, integers).entries() ?? []) {
       writeTag(out, at + 1, 0);
       out.varint(value);
     }

@@ -6,7 +6,7 @@ import type { ByteWriter } from '../schemas/byte-writer.ts';
 import { dayNanoseconds, formatEpochNanoseconds, parseDateTime } from '../schemas/date-times.ts';
 import type { EnumType, ScalarName } from '../schemas/protobuf/message-types.ts';
 import { readLengthDelimited } from '../schemas/protobuf/proto-guess.ts';
-import type { FieldCursor } from './field-cursor.ts';
+import type { MaskPathCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
 import type { ValueMasks } from './value-masks.ts';
 
@@ -22,7 +22,7 @@ export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
 export function maskProtoScalar(
   masks: ValueMasks,
   name: ScalarName,
-  field: FieldCursor,
+  field: MaskPathCursor,
   reader: ByteReader,
   out: ByteWriter,
 ): void {
@@ -69,7 +69,9 @@ type IntegerFields = readonly bigint[];
  * Masking functions by message type, for messages whose integer fields are valid only in combination, such as a date.
  * Each takes and returns the field values in field number order.
  */
-export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: IntegerFields) => IntegerFields>> = {
+export const wellKnownTypeMaskers: Readonly<
+  Record<string, (masks: ValueMasks, fields: IntegerFields) => IntegerFields>
+> = {
   'google.protobuf.Timestamp': (masks, [seconds = 0n, nanos = 0n]) => [
     masks.time(seconds, 'timestamp', 1_000_000_000n),
     nanos,

@@ -9,9 +9,9 @@ import { isInt64Key, type RegisteredSchema, type SchemaLookup } from '../decoder
 import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
 import {
   findSchemaHeader,
-  schemaHeaders,
+  schemaHeaderNames,
   schemaReferenceOf,
-  withHeaderFraming,
+  addFramingFromSchemaHeader,
   type RecordPart,
   type SchemaReference,
 } from '../decoders/schema-reference.ts';
@@ -21,11 +21,11 @@ import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { maskAvro } from './avro-masker.ts';
-import { FieldCursor } from './field-cursor.ts';
+import { MaskPathCursor } from './field-cursor.ts';
 import { maskJson, startsLikeJson } from './json-masker.ts';
 import { JsonSchemaMasker } from './json-schema-masker.ts';
 import { KeyedPermutation, type KeyedHash } from './keyed-permutation.ts';
-import { maskPathsOfTopic, maskRulesProblem, type MaskRules } from './mask-rules.ts';
+import { maskPathsForTopic, maskRulesProblem, type MaskRules } from './mask-rules.ts';
 import { ProtoMasker } from './proto-masker.ts';
 import { maskText } from './text-masks.ts';
 import { Unmaskable } from './unmaskable.ts';
@@ -37,13 +37,13 @@ export type RecordContents = {
   readonly headers: readonly RecordHeader[];
 };
 
-export type FindSchema = (part: RecordPart, reference: SchemaReference) => SchemaLookup;
+export type SchemaFinder = (part: RecordPart, reference: SchemaReference) => SchemaLookup;
 
 /**
  * Masks bytes that start with Confluent's framing. Returns the masked payload without the framing, and the framing's
  * length as `from`.
  */
-type SchemaMasker = (framed: Uint8Array, cursor: FieldCursor) => { from: number; payload: Uint8Array };
+type SchemaMasker = (framed: Uint8Array, cursor: MaskPathCursor) => { from: number; payload: Uint8Array };
 
 const compiledMax = 200;
 
@@ -52,7 +52,7 @@ export class RecordMasker {
   readonly matchedPaths = new Set<string>();
   readonly #topic: string;
   readonly #masks: ValueMasks;
-  readonly #record: FieldCursor;
+  readonly #record: MaskPathCursor;
   readonly #compiled = new Map<string, SchemaMasker>();
 
   /** Throws if the rules are invalid. Callers can check them beforehand with `maskRulesProblem`. */
@@ -61,7 +61,7 @@ export class RecordMasker {
     if (problem !== null) throw new Error(problem);
     this.#topic = topic;
     this.#masks = new ValueMasks(new KeyedPermutation(hash));
-    this.#record = FieldCursor.ofRecord(rules.mode, maskPathsOfTopic(rules, topic), this.matchedPaths);
+    this.#record = MaskPathCursor.ofRecord(rules.mode, maskPathsForTopic(rules, topic), this.matchedPaths);
   }
 
   /** Whether the rules mask the field at the path `names`, which starts with `key`, `value` or `headers`. */
@@ -70,7 +70,7 @@ export class RecordMasker {
   }
 
   /** Returns the masked record, or the reason why it must be skipped. The reason never contains record data. */
-  mask(record: RecordContents, findSchema: FindSchema): RecordContents | string {
+  mask(record: RecordContents, findSchema: SchemaFinder): RecordContents | string {
     let subject = 'the key';
     try {
       const key = this.#maskPart('key', record, findSchema);
@@ -84,17 +84,17 @@ export class RecordMasker {
     }
   }
 
-  #maskHeader(header: RecordHeader, all: FieldCursor): RecordHeader {
+  #maskHeader(header: RecordHeader, all: MaskPathCursor): RecordHeader {
     const { key, value } = header;
     const cursor = all.child(key);
     if (value === null || cursor.isUntouched) return header;
     // Never mask a valid schema header, because consumers need it to decode the record.
-    const isSchemaHeader = key === schemaHeaders.key || key === schemaHeaders.value;
+    const isSchemaHeader = key === schemaHeaderNames.key || key === schemaHeaderNames.value;
     if (isSchemaHeader && schemaReferenceOf(new Uint8Array(), value) !== null) return header;
     return { key, value: this.#maskUnframed(value, cursor, true) };
   }
 
-  #maskPart(part: RecordPart, record: RecordContents, findSchema: FindSchema): Uint8Array | null {
+  #maskPart(part: RecordPart, record: RecordContents, findSchema: SchemaFinder): Uint8Array | null {
     const [bytes, cursor] = [record[part], this.#record.child(part)];
     if (bytes === null || cursor.isUntouched) return bytes;
     const header = findSchemaHeader(part, record.headers);
@@ -105,7 +105,7 @@ export class RecordMasker {
     }
     if (lookup.status === 'no-registry') throw new Unmaskable('has a schema id, but no schema registry is known');
     if (lookup.status !== 'found') throw new Unmaskable('has a schema id that the registry does not know');
-    const framed = withHeaderFraming(bytes, header);
+    const framed = addFramingFromSchemaHeader(bytes, header);
     const { from, payload } = this.#maskerOf(lookup.schema)(framed, cursor);
     const prefix = bytes.subarray(0, Math.max(0, from - (framed.length - bytes.length)));
     const masked = new Uint8Array(prefix.length + payload.length);
@@ -119,7 +119,7 @@ export class RecordMasker {
    * for keys and headers, which are often plain binary ids. A binary value usually has a structure, which masking would
    * destroy.
    */
-  #maskUnframed(bytes: Uint8Array, cursor: FieldCursor, allowsBinary: boolean): Uint8Array {
+  #maskUnframed(bytes: Uint8Array, cursor: MaskPathCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
     const text = decodeIfReadableText(bytes);
     if (text === null) {

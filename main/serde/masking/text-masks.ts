@@ -107,8 +107,8 @@ function alphabetOf(character: string): string {
 
 /** Replaces each character with one from the corresponding entry of `alphabets`. */
 function replaceCharacters(masks: ValueMasks, characters: readonly string[], alphabets: readonly string[]): string {
-  const places = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
-  if (characters.length > permutedLengthMax || places.includes(-1)) {
+  const alphabetIndexes = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
+  if (characters.length > permutedLengthMax || alphabetIndexes.includes(-1)) {
     const random = masks.permutation.random(`text ${characters.join('')}`);
     return alphabets
       .map((alphabet) => (alphabet.length > 1 ? alphabet[random.below(alphabet.length)] : alphabet))
@@ -118,7 +118,7 @@ function replaceCharacters(masks: ValueMasks, characters: readonly string[], alp
   // characters.
   let [value, size] = [0n, 1n];
   for (const [at, { length }] of alphabets.entries()) {
-    value += BigInt(places[at] ?? 0) * size;
+    value += BigInt(alphabetIndexes[at] ?? 0) * size;
     size *= BigInt(length);
   }
   let masked = masks.permutation.next(`text ${alphabets.map((alphabet) => alphabet[0]).join('')}`, value, size);

@@ -14,7 +14,7 @@ const crcAt = 12;
 const magicAt = 16;
 const attributesAt = 17;
 const timestampAt = 18;
-const leastMessageBytes = 14;
+const legacyMessageBytesMin = 14;
 
 /**
  * A message in format 0 or 1. As in Kafka, the key and value are parsed lazily. If they are malformed, iteration still
@@ -111,8 +111,8 @@ function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: n
   // A truncated last message is ignored, as in Kafka.
   while (inner.length - position >= logOverheadBytes) {
     const size = inner.readInt32BE(position + 8);
-    if (size < leastMessageBytes) {
-      throw corruptRecord(`Record size ${size} is less than the minimum record overhead (${leastMessageBytes})`);
+    if (size < legacyMessageBytesMin) {
+      throw corruptRecord(`Record size ${size} is less than the minimum record overhead (${legacyMessageBytesMin})`);
     }
     if (inner.length - position - logOverheadBytes < size) break;
     const magic = inner.readInt8(position + magicAt);

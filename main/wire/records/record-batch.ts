@@ -13,7 +13,7 @@ export const logOverheadBytes = 12;
 export const recordBatchOverheadBytes = 61;
 /** The number of bytes needed to determine a batch's size and format. */
 export const headerUpToMagicBytes = 17;
-const leastRecordBytes = 14;
+const recordBytesMin = 14;
 
 const lengthAt = 8;
 const leaderEpochAt = 12;
@@ -291,12 +291,12 @@ export class RecordBatch {
  * Returns the size of the batch at `position`, or 0 if it is truncated at `end`, which is not an error. Throws
  * RecordsError CORRUPT_MESSAGE if its length or magic is invalid.
  */
-export function wholeBatchSize(buffer: Buffer, position: number, end = buffer.length): number {
+export function completeBatchSize(buffer: Buffer, position: number, end = buffer.length): number {
   const remaining = end - position;
   if (remaining < logOverheadBytes) return 0;
   const length = int32At(buffer, position + lengthAt);
-  if (length < leastRecordBytes) {
-    throw corruptRecord(`Record size ${length} is less than the minimum record overhead (${leastRecordBytes})`);
+  if (length < recordBytesMin) {
+    throw corruptRecord(`Record size ${length} is less than the minimum record overhead (${recordBytesMin})`);
   }
   if (remaining < headerUpToMagicBytes) return 0;
   const magic = int8At(buffer, position + magicAt);
@@ -320,7 +320,7 @@ export function forEachBatch(
   const batch = new RecordBatch(buffer, start);
   let position = start;
   for (;;) {
-    const size = wholeBatchSize(buffer, position, end);
+    const size = completeBatchSize(buffer, position, end);
     if (size === 0) return position;
     batch.moveTo(buffer, position);
     position += size;
@@ -335,7 +335,7 @@ export function* iterateBatches(
   end = buffer.length,
 ): Generator<RecordBatch, void, undefined> {
   for (let position = start; ;) {
-    const size = wholeBatchSize(buffer, position, end);
+    const size = completeBatchSize(buffer, position, end);
     if (size === 0) return;
     yield new RecordBatch(buffer, position);
     position += size;

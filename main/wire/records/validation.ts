@@ -7,7 +7,7 @@ import type { AppendOrigin, LeaderAppendSettings } from './append-settings.ts';
 import type { CompressionType } from './compression-type.ts';
 import { corruptRecord, invalidRecord, type RecordError, RecordsError } from './errors.ts';
 import { assignOffsets } from './offset-assignment.ts';
-import { forEachBatch, RecordBatch, recordBatchOverheadBytes, wholeBatchSize } from './record-batch.ts';
+import { forEachBatch, RecordBatch, recordBatchOverheadBytes, completeBatchSize } from './record-batch.ts';
 
 export type { AppendOrigin, LeaderAppendSettings };
 
@@ -75,7 +75,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
   return asFailure(() => {
     if (apiVersion < 3) return;
     const bytes = records ?? nothingToAppend.records;
-    const firstSize = wholeBatchSize(bytes, 0);
+    const firstSize = completeBatchSize(bytes, 0);
     const request = `Produce requests with version ${apiVersion}`;
     if (firstSize === 0) throw invalidRecord(`${request} must have at least one record batch per partition`);
     const batch = new RecordBatch(bytes);
@@ -88,7 +88,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
         `${request} are not allowed to use ZStandard compression`,
       );
     }
-    if (wholeBatchSize(bytes, firstSize) !== 0) {
+    if (completeBatchSize(bytes, firstSize) !== 0) {
       throw invalidRecord(`${request} are only allowed to contain exactly one record batch per partition`);
     }
   });

@@ -41,7 +41,7 @@
   }
 </script>
 
-{#snippet verbsCell(row: ScramUserView)}
+{#snippet actionsCell(row: ScramUserView)}
   <IconButton label="New password for {row.user}" onclick={() => setPassword(row.user)}
     ><KeyRound size={14} /></IconButton
   >
@@ -80,7 +80,7 @@
       tip: 'Hash iterations',
       text: (row) => [...new Set(row.credentials.map(({ iterations }) => formatCount(iterations)))].join(', '),
     },
-    { id: 'verbs', label: 'Actions', hidesLabel: true, width: 84, cell: verbsCell },
+    { id: 'verbs', label: 'Actions', hidesLabel: true, width: 84, cell: actionsCell },
   ] satisfies Column<ScramUserView>[]}
 >
   {#snippet empty()}

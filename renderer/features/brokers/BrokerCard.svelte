@@ -20,7 +20,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { createFlashOnChange } from '../../ui/flash.ts';
   import { isExternalBroker } from '../../state/actions.ts';
-  import { buildBrokerMenu, brokerMenuNotes } from './broker-menu.ts';
+  import { buildBrokerMenu, brokerLossImpactLines } from './broker-menu.ts';
 
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
@@ -34,7 +34,7 @@
   const status = $derived(brokerStatus(broker));
   const statusStyle = $derived(brokerStatusStyles[status]);
   const down = $derived(status === 'killed' || status === 'stopped' || status === 'crashed');
-  const elsewhere = $derived(isExternalBroker(broker));
+  const isExternal = $derived(isExternalBroker(broker));
   const longPauseMs = $derived(
     (broker.longestPauseMs ?? 0) >= pauseShownFromMs ? (broker.longestPauseMs ?? null) : null,
   );
@@ -60,7 +60,7 @@
     {/if}
     <Menu
       heading="Broker {broker.id}"
-      notes={() => brokerMenuNotes(model.current, broker.id)}
+      notes={() => brokerLossImpactLines(model.current, broker.id)}
       items={buildBrokerMenu(broker, actions, screen)}
     >
       {#snippet trigger({ props })}
@@ -74,7 +74,7 @@
       {/snippet}
     </Menu>
   </div>
-  {#if elsewhere}
+  {#if isExternal}
     <div class="line caption" data-tip="{broker.host}:{broker.port}&#10;Rack {broker.rack ?? 'not set'}">
       <span class="mono truncate">{broker.host === '' ? 'address unknown' : `${broker.host}:${broker.port}`}</span>
     </div>
@@ -98,7 +98,7 @@
     </div>
   {:else if status === 'absent'}
     <div class="problem">{statusStyle.meaning}</div>
-  {:else if elsewhere}
+  {:else if isExternal}
     <dl>
       <div data-tip="Growth of the partitions that it leads (computed between two polls)">
         <dt>in</dt>

@@ -13,7 +13,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
-  import { buildBrokerMenu, brokerMenuNotes } from './broker-menu.ts';
+  import { buildBrokerMenu, brokerLossImpactLines } from './broker-menu.ts';
   import BrokerConfigs from './BrokerConfigs.svelte';
   import BrokerLogDirs from './BrokerLogDirs.svelte';
   import BrokerLoggers from './BrokerLoggers.svelte';
@@ -21,7 +21,7 @@
   import BrokerMetrics from './BrokerMetrics.svelte';
 
   const { broker }: { broker: BrokerView } = $props();
-  const { router, screen, actions: verbs } = getPage();
+  const { router, screen, actions: clusterActions } = getPage();
   const model = getModel();
   const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)]);
   const tab = $derived(router.query('tab') || 'metrics');
@@ -47,9 +47,9 @@
   {/snippet}
   {#snippet actions()}
     <Menu
-      items={buildBrokerMenu(broker, verbs, screen)}
+      items={buildBrokerMenu(broker, clusterActions, screen)}
       heading="Broker {broker.id}"
-      notes={() => brokerMenuNotes(model.current, broker.id)}
+      notes={() => brokerLossImpactLines(model.current, broker.id)}
     >
       {#snippet trigger({ props })}<Button {...props} size="small">Actions</Button>{/snippet}
     </Menu>
@@ -81,9 +81,9 @@
         {#if elsewhere}<Button onclick={() => router.go('brokers')}>All brokers</Button>
         {:else if broker.process === 'paused'}<Button
             look="primary"
-            onclick={() => void verbs.broker('resume', broker.id)}>Resume broker {broker.id}</Button
+            onclick={() => void clusterActions.broker('resume', broker.id)}>Resume broker {broker.id}</Button
           >
-        {:else}<Button look="primary" onclick={() => void verbs.broker('start', broker.id)}
+        {:else}<Button look="primary" onclick={() => void clusterActions.broker('start', broker.id)}
             >Start broker {broker.id}</Button
           >{/if}
       {/snippet}

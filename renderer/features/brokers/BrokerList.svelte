@@ -22,7 +22,7 @@
   import { buildBrokerMenu } from './broker-menu.ts';
   import FleetProgress from './FleetProgress.svelte';
 
-  const { actions: verbs, router, screen } = getPage();
+  const { actions: clusterActions, router, screen } = getPage();
   const model = getModel();
   const rows = $derived(model.current.brokers);
   const up = $derived(rows.filter((broker) => brokerStatus(broker) === 'active').length);
@@ -35,13 +35,13 @@
   /** The partitions that are not led by their preferred leader, although that replica is in sync. */
   const misplaced = $derived(partitionsWithoutPreferredLeader(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
-  const isGone = ({ pid }: BrokerView): boolean => pid === null;
+  const hasNoProcess = ({ pid }: BrokerView): boolean => pid === null;
   let sort = $state<TableSortOrder | null>(null);
   const disk = $derived(diskUsageByBroker(model.current.partitions));
   const fullest = $derived(Math.max(1, ...disk.values()));
   const external = $derived(model.current.facts.external !== null);
   /** Columns hidden for external clusters, because Kafka does not report these values to clients. */
-  const ownOnly = new Set(['in', 'out', 'cpu', 'memory', 'pid']);
+  const localOnlyColumns = new Set(['in', 'out', 'cpu', 'memory', 'pid']);
 
   const columns: readonly Column<BrokerView>[] = [
     { id: 'name', label: 'Broker', width: 154, grow: true, cell: nameCell, sortBy: (broker) => broker.id },
@@ -109,7 +109,7 @@
       width: 70,
       align: 'end',
       tip: 'Share of one core; sampled',
-      text: (broker) => (isGone(broker) ? unknown : formatPercent(broker.cpuShare)),
+      text: (broker) => (hasNoProcess(broker) ? unknown : formatPercent(broker.cpuShare)),
       sortBy: (broker) => broker.cpuShare,
     },
     {
@@ -119,7 +119,7 @@
       width: 84,
       align: 'end',
       tip: 'Resident set of the process; sampled',
-      text: (broker) => (isGone(broker) ? unknown : formatBytes(broker.residentBytes)),
+      text: (broker) => (hasNoProcess(broker) ? unknown : formatBytes(broker.residentBytes)),
       sortBy: (broker) => broker.residentBytes,
     },
     {
@@ -168,7 +168,7 @@
       tip={misplaced.size === 0
         ? 'Every in-sync preferred replica is already the leader'
         : 'Moves leadership to the preferred replicas, so that every broker leads its share'}
-      onclick={() => void verbs.electAllPreferred(misplaced)}>Elect preferred leaders</Button
+      onclick={() => void clusterActions.electAllPreferred(misplaced)}>Elect preferred leaders</Button
     >
     {#if !external}<Button size="small" onclick={() => (screen.addBrokerOpen = true)}
         ><Plus size={14} /> Add broker</Button
@@ -181,10 +181,10 @@
   {rows}
   bind:sort
   keyOf={(broker) => broker.id}
-  menu={(broker) => buildBrokerMenu(broker, verbs, screen)}
+  menu={(broker) => buildBrokerMenu(broker, clusterActions, screen)}
   onopen={(broker) => router.go('brokers', [broker.id])}
   tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
-  columns={columns.filter(({ id }) => !external || !ownOnly.has(id))}
+  columns={columns.filter(({ id }) => !external || !localOnlyColumns.has(id))}
 >
   {#snippet empty()}<EmptyState title="No broker" />{/snippet}
 </DataTable>

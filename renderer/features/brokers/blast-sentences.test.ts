@@ -33,7 +33,7 @@ test('uses the singular for counts of one', () => {
 });
 
 test('does not predict new leaders when the quorum would lose its majority', () => {
-  const said = describeBrokerLossImpact({ ...nothing, leaderless: 3, isController: true, losesMajority: true });
-  expect(said[0]).toContain('lose its majority');
-  expect(said.join(' ')).not.toContain('another');
+  const impactLines = describeBrokerLossImpact({ ...nothing, leaderless: 3, isController: true, losesMajority: true });
+  expect(impactLines[0]).toContain('lose its majority');
+  expect(impactLines.join(' ')).not.toContain('another');
 });

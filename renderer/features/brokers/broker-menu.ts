@@ -26,7 +26,7 @@ import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { buildFaultMenu } from './fault-menu.ts';
 
-const verbIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
+const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
   kill: Skull,
   pause: Pause,
   resume: Sun,
@@ -36,7 +36,7 @@ const verbIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = 
 };
 
 /** Returns the impact of losing the broker, which the menu shows above its actions. */
-export function brokerMenuNotes(model: ClusterModel, brokerId: number): readonly string[] {
+export function brokerLossImpactLines(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId);
   return radius === null ? [] : ['Without it:', ...describeBrokerLossImpact(radius)];
 }
@@ -50,7 +50,7 @@ export function buildBrokerMenu(
     kind: 'action',
     label: brokerActionTexts[verb].label,
     hint: brokerActionTexts[verb].hint,
-    icon: verbIcons[verb],
+    icon: actionIcons[verb],
     danger: verb === 'kill',
     blocked: brokerActionDisabledReason(verb, broker),
     run: () => void actions.broker(verb, broker.id),
@@ -63,7 +63,7 @@ export function buildBrokerMenu(
     blocked: isExternalBroker(broker) ? 'not our process' : broker.isAdded === true ? null : 'is a quorum voter',
     run: () => (screen.brokerToRemove = broker.id),
   };
-  const emptying: MenuItem = {
+  const moveReplicasItem: MenuItem = {
     kind: 'action',
     label: 'Move all replicas off…',
     hint: 'a plan first',
@@ -76,7 +76,7 @@ export function buildBrokerMenu(
     { kind: 'separator' },
     ...buildFaultMenu(broker, actions, screen),
     { kind: 'separator' },
-    emptying,
+    moveReplicasItem,
     removal,
   ];
 }

@@ -12,9 +12,9 @@ import { type ClusterActions, brokerActionDisabledReason, isExternalBroker } fro
 import type { ClusterUiState } from '../../state/screen.svelte.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
-type Offer = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
+type FaultMenuEntry = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
 
-const offers: readonly (Offer & { readonly fault: (brokerId: number) => Fault })[] = [
+const commonFaults: readonly (FaultMenuEntry & { readonly fault: (brokerId: number) => Fault })[] = [
   {
     label: 'Cut off',
     hint: 'from other brokers',
@@ -42,7 +42,7 @@ export function buildFaultMenu(
 ): readonly MenuItem[] {
   // These items stay enabled while the broker is down, because a fault that is added now takes effect when the broker
   // starts.
-  const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
+  const faultItems = commonFaults.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',
     label,
     hint,
@@ -67,5 +67,5 @@ export function buildFaultMenu(
     blocked: brokerActionDisabledReason('pause', broker),
     run: () => void actions.losePower(broker.id),
   };
-  return [...given, failRequests, powerOff];
+  return [...faultItems, failRequests, powerOff];
 }

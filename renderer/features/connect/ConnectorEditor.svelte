@@ -65,7 +65,7 @@
    * The reason why the dialog's submit button is disabled, or null if it is enabled. The button stays enabled if the
    * validation request itself failed, because Connect validates the config again on saving.
    */
-  const obstacle = $derived.by(() => {
+  const saveBlockedReason = $derived.by(() => {
     if (draft.problem !== null) return `Correct the JSON: ${draft.problem}.`;
     if (className === '') return 'Choose a plugin, or paste a config.';
     if (nameProblem !== null) return `Correct the name: ${nameProblem}.`;
@@ -74,7 +74,7 @@
     return existing !== null && changeCount === 0 ? 'Nothing is changed.' : null;
   });
   const status = $derived.by(() => {
-    if (obstacle !== null) return obstacle;
+    if (saveBlockedReason !== null) return saveBlockedReason;
     if (!isChecked) return 'Validating…';
     if (validation.refusal) return 'Not validated.';
     return existing === null ? 'Valid.' : `Valid. Saving ${plural(changeCount, 'change')} restarts the connector.`;
@@ -101,7 +101,7 @@
     {onclose}
     submit={existing === null ? 'Create connector' : 'Save config'}
     submitting="Saving…"
-    disabled={obstacle !== null}
+    disabled={saveBlockedReason !== null}
     bind:refusal
     shownByFields={refusal === null ? [] : [refusal.code]}
   >

@@ -10,9 +10,14 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { hasFailure, readOnlyReason } from './connector-actions.ts';
+  import { hasConnectorFailure, readOnlyReason } from './connector-actions.ts';
   import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
-  import { markConnectorStateOutdated, connectorStateStyles, runningTasksText, stateRank } from './connector-styles.ts';
+  import {
+    markConnectorStateOutdated,
+    connectorStateStyles,
+    runningTasksText,
+    connectorStateSortRank,
+  } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorStateLabel from './ConnectorStateLabel.svelte';
   import { PolledRequestState } from './polled.svelte.ts';
@@ -28,7 +33,7 @@
   const connectors = $derived(
     (list.value?.connectors ?? []).map((each) => (list.refusal ? markConnectorStateOutdated(each) : each)),
   );
-  const failures = $derived(connectors.filter(hasFailure).length);
+  const failures = $derived(connectors.filter(hasConnectorFailure).length);
   const filter = $derived(router.query('q').toLowerCase());
   const rows = $derived(
     connectors.filter(({ name, className, type, state, topics }) =>
@@ -94,10 +99,10 @@
   bind:sort
   keyOf={(row) => row.name}
   onopen={(row) => router.go('connectors', [row.name])}
-  tone={(row) => (hasFailure(row) ? 'lost' : null)}
+  tone={(row) => (hasConnectorFailure(row) ? 'lost' : null)}
   columns={[
     { id: 'name', label: 'Connector', width: 170, cell: nameCell, sortBy: (row) => row.name },
-    { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => stateRank(row.state) },
+    { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => connectorStateSortRank(row.state) },
     { id: 'reason', label: 'Cause', width: 260, grow: true, text: (row) => row.reason ?? '' },
     { id: 'tasks', label: 'Tasks', width: 70, align: 'end', tip: 'Running tasks', text: runningTasksText },
     {

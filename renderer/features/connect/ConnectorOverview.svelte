@@ -10,7 +10,7 @@
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
-  import { hasFailure } from './connector-actions.ts';
+  import { hasConnectorFailure } from './connector-actions.ts';
   import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
   import { connectorStateStyles } from './connector-styles.ts';
 
@@ -47,8 +47,8 @@
 
 <dl>
   {#if connector.reason !== null}
-    <dt>{hasFailure(connector) ? 'Root cause' : 'Cause'}</dt>
-    <dd class:lost={hasFailure(connector)}>
+    <dt>{hasConnectorFailure(connector) ? 'Root cause' : 'Cause'}</dt>
+    <dd class:lost={hasConnectorFailure(connector)}>
       {connector.reason}
       {#if connector.state === 'unassigned'}{connectorStateStyles.unassigned.meaning}{/if}
     </dd>

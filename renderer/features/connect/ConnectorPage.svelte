@@ -12,7 +12,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import Tabs from '../../ui/Tabs.svelte';
-  import { ConnectorActions, hasFailure, readOnlyReason } from './connector-actions.ts';
+  import { ConnectorActions, hasConnectorFailure, readOnlyReason } from './connector-actions.ts';
   import { markConnectorStateOutdated } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorOffsets from './ConnectorOffsets.svelte';
@@ -81,7 +81,7 @@
 {/snippet}
 {#snippet headActions()}
   {#if details}
-    {#if hasFailure(details.connector)}
+    {#if hasConnectorFailure(details.connector)}
       {@render action(
         reported === 'FAILED' ? 'Restart connector' : 'Restart failed tasks',
         () => actions.restart(name, 'failed'),

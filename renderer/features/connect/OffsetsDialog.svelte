@@ -10,7 +10,7 @@
   import Field from '../../ui/Field.svelte';
   import {
     buildSinkOffsetChange,
-    sinkOffsetProblem,
+    validateSinkOffset,
     parseSourceOffsetChanges,
     sourceOffsetsText,
     type SinkOffset,
@@ -41,7 +41,7 @@
   const plan = $derived.by(() => {
     if (!hasFields) return parseSourceOffsetChanges(text, initial);
     const changed = (sinkRows ?? []).filter((row) => typedFor(row) !== row.offset);
-    const invalid = changed.find((row) => sinkOffsetProblem(row, typedFor(row)) !== null);
+    const invalid = changed.find((row) => validateSinkOffset(row, typedFor(row)) !== null);
     if (invalid !== undefined) return { problem: `Correct the offset of ${keyOf(invalid)}.` };
     return { changes: changed.map((row) => buildSinkOffsetChange(row, typedFor(row))) };
   });
@@ -71,7 +71,7 @@
         <Field
           label={keyOf(row)}
           hint="now {row.offset || 'none'}{row.logEndOffset === null ? '' : `, log end ${row.logEndOffset}`}"
-          error={sinkOffsetProblem(row, typedFor(row))}
+          error={validateSinkOffset(row, typedFor(row))}
         >
           {#snippet control(props)}
             <input

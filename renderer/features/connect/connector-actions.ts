@@ -12,7 +12,7 @@ export function readOnlyReason({ workspaces, router }: Page): string | null {
   return workspace?.connect?.settings.readOnly === true ? 'These connectors are read-only' : null;
 }
 
-export const hasFailure = ({ state }: ConnectorView): boolean => state === 'failed' || state === 'degraded';
+export const hasConnectorFailure = ({ state }: ConnectorView): boolean => state === 'failed' || state === 'degraded';
 
 const stateChanges = {
   pause: { accepted: 'is being paused', failed: 'could not be paused' },

@@ -22,7 +22,8 @@ export const connectorStateStyles: Readonly<Record<ConnectorState, StatusStyle>>
 };
 
 /** Returns a sort rank that puts the connector states that need attention first. */
-export const stateRank = (state: ConnectorState): number => Object.keys(connectorStateStyles).indexOf(state);
+export const connectorStateSortRank = (state: ConnectorState): number =>
+  Object.keys(connectorStateStyles).indexOf(state);
 
 /**
  * Marks a connector's state as possibly outdated. This is used after a poll has failed, when the last reported state

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sinkOffsetProblem, parseSourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
+import { validateSinkOffset, parseSourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
 
 test('returns changes only for edited source offsets, without rounding their numbers', () => {
   const current = [
@@ -16,7 +16,7 @@ test('returns changes only for edited source offsets, without rounding their num
 
 test('a sink offset must be a whole number within the log', () => {
   const row = { topic: 'lines', partition: 0, offset: '3', logEndOffset: 10 };
-  expect(['', '0', '10'].map((typed) => sinkOffsetProblem(row, typed))).toEqual([null, null, null]);
-  expect(sinkOffsetProblem(row, '11')).toBe('The log ends at 10.');
-  expect(sinkOffsetProblem(row, '-1')).toContain('whole number');
+  expect(['', '0', '10'].map((typed) => validateSinkOffset(row, typed))).toEqual([null, null, null]);
+  expect(validateSinkOffset(row, '11')).toBe('The log ends at 10.');
+  expect(validateSinkOffset(row, '-1')).toContain('whole number');
 });

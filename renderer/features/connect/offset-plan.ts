@@ -43,7 +43,7 @@ export function listSinkOffsets(
  * Validates a sink offset that the user typed, and returns the error message or null. It rejects an offset beyond the
  * log end, which Connect itself would accept.
  */
-export function sinkOffsetProblem({ offset, logEndOffset }: SinkOffset, typed: string): string | null {
+export function validateSinkOffset({ offset, logEndOffset }: SinkOffset, typed: string): string | null {
   if (typed === '' || typed === offset) return null;
   if (!/^(0|[1-9]\d{0,17})$/.test(typed)) return 'Enter a whole number, 0 or more.';
   return logEndOffset !== null && Number(typed) > logEndOffset ? `The log ends at ${logEndOffset}.` : null;

@@ -6,7 +6,7 @@
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
   import { isDrillFile } from '../../../main/contract/drill-source.ts';
-  import { readText } from '../../text/read-text.ts';
+  import { readFileAsText } from '../../text/read-text.ts';
   import { openYamlFile } from './open-drill.ts';
 
   const page = getPage();
@@ -25,18 +25,18 @@
   const holdsFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
   /** Runs in the capture phase, before an editor or list on the page can handle the dropped file. */
-  function take(event: DragEvent): void {
+  function handleYamlDrop(event: DragEvent): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     const file = files.find(({ name }) => isDrillFile(name));
     if (!file) return;
     event.preventDefault();
     event.stopPropagation();
     const others = files.filter((each) => each !== file);
-    void readText(file).then((text) => openYamlFile(page, file.name, text, others));
+    void readFileAsText(file).then((text) => openYamlFile(page, file.name, text, others));
   }
 
   /** Rejects a drop that nothing handled. Otherwise the browser would navigate to the file. */
-  function refuse(event: DragEvent): void {
+  function rejectUnhandledDrop(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;
     event.preventDefault();
@@ -53,6 +53,6 @@
   ondragover={(event) => {
     if (holdsFile(event)) event.preventDefault();
   }}
-  ondropcapture={take}
-  ondrop={refuse}
+  ondropcapture={handleYamlDrop}
+  ondrop={rejectUnhandledDrop}
 />

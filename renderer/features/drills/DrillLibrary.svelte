@@ -16,7 +16,7 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { plural } from '../../text/format.ts';
-  import { readText } from '../../text/read-text.ts';
+  import { readFileAsText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';
   import type { EditorDiagnostic } from '../../ui/code-editor.ts';
   import CodeEditor from '../../ui/CodeEditor.svelte';
@@ -84,7 +84,7 @@
     const file = chooser?.files?.[0];
     if (!file || !chooser) return;
     chooser.value = '';
-    openYamlFile(page, file.name, await readText(file));
+    openYamlFile(page, file.name, await readFileAsText(file));
   }
 
   function write(text: string): void {

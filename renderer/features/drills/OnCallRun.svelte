@@ -31,10 +31,10 @@
   const linesMax = 60;
   const isBusy = $derived(onCall.isClosed || run.state !== 'running');
   /** Redraw the charts twice per second instead of on every push. */
-  const beat = $derived(Math.floor(run.elapsedMs / 500));
+  const redrawTick = $derived(Math.floor(run.elapsedMs / 500));
   /** The charts show a sliding window of the last `shownMs`. */
   const charts = $derived.by(() => {
-    void beat;
+    void redrawTick;
     const { elapsedMs, samples } = untrack(() => run);
     const fromMs = Math.max(0, elapsedMs - shownMs);
     const shown = samples.filter(({ atMs }) => atMs >= fromMs);
@@ -43,7 +43,7 @@
       toMs: Math.min(elapsedMs, shownMs),
     };
   });
-  const ownActions = $derived(
+  const clientLogLines = $derived(
     run.marks
       .filter(({ client }) => client !== 'on call')
       .slice(-linesMax)
@@ -143,12 +143,12 @@
     <RunCharts {...charts} />
     <section aria-label="What the clients log">
       <PanelHead title="What the clients log" meta="newest first" />
-      {#if ownActions.length === 0}<EmptyState title="Nothing yet"
+      {#if clientLogLines.length === 0}<EmptyState title="Nothing yet"
           >Errors, retries and rebalances of the clients.</EmptyState
         >
       {:else}
         <ol class="lines">
-          {#each ownActions as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
+          {#each clientLogLines as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
             <li>
               <b>{formatDuration(mark.atMs)}</b>
               <span

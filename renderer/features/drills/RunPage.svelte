@@ -83,24 +83,24 @@
     `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
   const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
-  const turn = $derived(
+  const startingStep = $derived(
     run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaitStep(step)),
   );
-  const atMs = $derived(Math.min(Number(router.query('at') || (turn?.startMs ?? 0)), run?.elapsedMs ?? 0));
+  const atMs = $derived(Math.min(Number(router.query('at') || (startingStep?.startMs ?? 0)), run?.elapsedMs ?? 0));
   const outages = $derived(run === null ? [] : reconstructOutages(run.marks, run.verdict?.elections ?? []));
-  const waited = $derived(findOutageAt(outages, atMs)?.election ?? null);
+  const awaitedElection = $derived(findOutageAt(outages, atMs)?.election ?? null);
 
   /** The visible time range. */
   const shown = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));
-  const isWhole = $derived(shown.fromMs === 0 && shown.toMs === lengthMs);
+  const showsWholeRun = $derived(shown.fromMs === 0 && shown.toMs === lengthMs);
   const queryOf = ({ fromMs, toMs }: TimeWindow): Record<string, string | null> =>
     fromMs === 0 && toMs === lengthMs ? { from: null, to: null } : { from: String(fromMs), to: String(toMs) };
 
-  const look = (part: TimeWindow): void => router.setQuery(queryOf(part));
+  const setTimeWindow = (part: TimeWindow): void => router.setQuery(queryOf(part));
   /** Zooms around the cursor if it is visible, otherwise around the center. */
   function zoom(factor: number): void {
     const isSeen = atMs >= shown.fromMs && atMs <= shown.toMs;
-    look(zoomTimeWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
+    setTimeWindow(zoomTimeWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
   }
   function seek(time: number): void {
     const moment = Math.max(0, Math.round(time));
@@ -120,7 +120,7 @@
     '[': () => previous(elections),
     '+': () => zoom(0.5),
     '-': () => zoom(2),
-    '0': () => look({ fromMs: 0, toMs: lengthMs }),
+    '0': () => setTimeWindow({ fromMs: 0, toMs: lengthMs }),
   };
   /** Handles the replay shortcuts, unless the user is typing or another control has handled the key. */
   function onkeydown(event: KeyboardEvent): void {
@@ -183,22 +183,22 @@
   <div class="run" data-testid="verdict">
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
     <Replay bind:this={replay} {run} {atMs} onseek={seek}>
-      {#if waited !== null && Math.abs(waited.decidedAtMs - atMs) > 1}
-        <Button size="small" onclick={() => seek(waited.decidedAtMs)}
-          >To the election that {waited.of} waited for</Button
+      {#if awaitedElection !== null && Math.abs(awaitedElection.decidedAtMs - atMs) > 1}
+        <Button size="small" onclick={() => seek(awaitedElection.decidedAtMs)}
+          >To the election that {awaitedElection.of} waited for</Button
         >
       {/if}
       <IconButton label="Zoom in" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}
         ><ZoomIn size={16} /></IconButton
       >
-      <IconButton label="Zoom out" tip="Zoom out (-)" disabled={isWhole} onclick={() => zoom(2)}
+      <IconButton label="Zoom out" tip="Zoom out (-)" disabled={showsWholeRun} onclick={() => zoom(2)}
         ><ZoomOut size={16} /></IconButton
       >
       <IconButton
         label="The whole run"
         tip="The whole run (0)"
-        disabled={isWhole}
-        onclick={() => look({ fromMs: 0, toMs: lengthMs })}><Maximize size={14} /></IconButton
+        disabled={showsWholeRun}
+        onclick={() => setTimeWindow({ fromMs: 0, toMs: lengthMs })}><Maximize size={14} /></IconButton
       >
     </Replay>
     <div>
@@ -206,13 +206,13 @@
         {#if mainChart === 'records' && run.verdict}
           <LedgerChart verdict={run.verdict} />
         {:else}
-          <ZoomArea window={shown} {lengthMs} onzoom={look}>{@render charts(run.samples, true)}</ZoomArea>
+          <ZoomArea window={shown} {lengthMs} onzoom={setTimeWindow}>{@render charts(run.samples, true)}</ZoomArea>
         {/if}
       </section>
       {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
       {#if run.verdict}<VerdictDetails verdict={run.verdict} />{/if}
       <h2>Timeline</h2>
-      <ZoomArea window={shown} {lengthMs} onzoom={look}>
+      <ZoomArea window={shown} {lengthMs} onzoom={setTimeWindow}>
         <Lanes {lanes} {...shown} {atMs} onseek={seek} />
         {#if other}
           <h2>{nameOf(other)}</h2>

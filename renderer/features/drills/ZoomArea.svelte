@@ -23,21 +23,23 @@
   const isDragging = $derived(from !== null && Math.abs(to - from) >= dragMin);
 
   const plotWidth = (): number => Math.max(1, (area?.clientWidth ?? 0) - plotMarginLeft - plotMarginRight);
-  const placeOf = (event: MouseEvent): number => event.clientX - (area?.getBoundingClientRect().left ?? 0);
-  function timeAt(place: number): number {
-    const share = Math.min(1, Math.max(0, (place - plotMarginLeft) / plotWidth()));
+  const pointerX = (event: MouseEvent): number => event.clientX - (area?.getBoundingClientRect().left ?? 0);
+  function timeAt(offsetPx: number): number {
+    const share = Math.min(1, Math.max(0, (offsetPx - plotMarginLeft) / plotWidth()));
     return shown.fromMs + share * (shown.toMs - shown.fromMs);
   }
 
   function begin(event: PointerEvent): void {
-    const place = placeOf(event);
-    if (event.button !== 0 || place < plotMarginLeft) return;
-    from = to = place;
+    const offsetPx = pointerX(event);
+    if (event.button !== 0 || offsetPx < plotMarginLeft) return;
+    from = to = offsetPx;
   }
 
   function end(): void {
     if (from !== null && isDragging) {
-      const [fromMs, toMs] = [from, to].sort((one, other) => one - other).map((place) => Math.round(timeAt(place)));
+      const [fromMs, toMs] = [from, to]
+        .sort((one, other) => one - other)
+        .map((offsetPx) => Math.round(timeAt(offsetPx)));
       if (fromMs !== undefined && toMs !== undefined) onzoom({ fromMs, toMs });
       // Releasing the pointer also fires a click, which would move the replay cursor, so intercept that click. A drag
       // that ends outside the page fires no click, so a timer removes the listener.
@@ -52,7 +54,7 @@
     const onWheel = (event: WheelEvent): void => {
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
-      onzoom(zoomTimeWindow(shown, Math.exp(event.deltaY * wheelStep), timeAt(placeOf(event)), lengthMs));
+      onzoom(zoomTimeWindow(shown, Math.exp(event.deltaY * wheelStep), timeAt(pointerX(event)), lengthMs));
     };
     // The listener must not be passive, so that it can prevent the browser's own zoom.
     node.addEventListener('wheel', onWheel, { passive: false });
@@ -62,7 +64,7 @@
 
 <svelte:window
   onpointermove={(event) => {
-    if (from !== null) to = placeOf(event);
+    if (from !== null) to = pointerX(event);
   }}
   onpointerup={end}
   onpointercancel={() => (from = null)}

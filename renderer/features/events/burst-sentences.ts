@@ -12,10 +12,10 @@ import {
 
 export function describeEventBurst(burst: EventBurst): string {
   const [first, ...rest] = burst.events;
-  return rest.length === 0 ? describeJournalEvent(first) : sumOf(burst.events);
+  return rest.length === 0 ? describeJournalEvent(first) : summarizeBurst(burst.events);
 }
 
-function sumOf(events: EventBurst['events']): string {
+function summarizeBurst(events: EventBurst['events']): string {
   const [{ entry: first }] = events;
   const partitions = plural(events.length, 'partition');
   switch (first.kind) {
@@ -38,11 +38,11 @@ function sumOf(events: EventBurst['events']): string {
     case 'coordinator.loaded':
       return `Coordinators loaded ${partitions} of ${first.topic}.`;
     default:
-      return otherSum(events);
+      return summarizeOtherBurst(events);
   }
 }
 
-function otherSum(events: EventBurst['events']): string {
+function summarizeOtherBurst(events: EventBurst['events']): string {
   const [{ entry: first }] = events;
   switch (first.kind) {
     case 'process.started':
@@ -56,7 +56,7 @@ function otherSum(events: EventBurst['events']): string {
     case 'group.stable':
       return `${groups(events, 'is', 'are')} stable again.`;
     case 'group.memberHolds':
-      return holdings(events, first.told);
+      return describeAssignments(events, first.told);
     case 'quorum.voteAsked': {
       const requestedVoters = distinct(
         events.flatMap(({ entry }) => (entry.kind === 'quorum.voteAsked' ? [entry.to] : [])),
@@ -102,7 +102,7 @@ function changed(events: readonly JournalEvent[]): readonly number[] {
 
 type AssignmentUpdate = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
 
-function holdings(events: readonly JournalEvent[], told: AssignmentUpdate): string {
+function describeAssignments(events: readonly JournalEvent[], told: AssignmentUpdate): string {
   const entries = events.flatMap(({ entry }) => (entry.kind === 'group.memberHolds' ? [entry] : []));
   const memberCount = new Set(entries.map(({ memberId }) => memberId)).size;
   const members = plural(memberCount, 'member');

@@ -30,18 +30,18 @@ const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
   ...changes,
 });
 const brokers = [broker(1), broker(2), broker(3)];
-const said = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
+const headlineOf = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
   buildClusterHeadline(buildClusterModel(testClusterView({ brokers, ...changes })), extrapolatedMs);
 
 test('describes the current state of the brokers and partitions', () => {
-  expect(said()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
+  expect(headlineOf()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
   const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
   const short = [testPartition('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
-  expect(said({ brokers: killed, partitions: short })).toEqual({
+  expect(headlineOf({ brokers: killed, partitions: short })).toEqual({
     sentence: 'Broker 1 is down (killed). 1 partition has fewer in-sync replicas than configured.',
     tone: 'warn',
   });
-  expect(said({ partitions: [testPartition('orders', 0, { leader: -1 })] })).toMatchObject({
+  expect(headlineOf({ partitions: [testPartition('orders', 0, { leader: -1 })] })).toMatchObject({
     sentence: '1 partition without a leader: no reads, no writes.',
     tone: 'bad',
   });
@@ -49,14 +49,14 @@ test('describes the current state of the brokers and partitions', () => {
 
 test('reports a problem while writes are rejected or the workload is blocked', () => {
   const refusing = [testPartition('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
-  expect(said({ partitions: refusing })).toEqual({
+  expect(headlineOf({ partitions: refusing })).toEqual({
     sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
     tone: 'bad',
   });
   expect(clusterStatus(buildClusterModel(testClusterView({ brokers, partitions: refusing })))).toBe('unavailable');
   const workload = { ...testClusterView().workload, running: true, unavailableForMs: 900 };
-  expect(said({ workload })).toMatchObject({ tone: 'good' });
-  expect(said({ workload }, 2300)).toEqual({
+  expect(headlineOf({ workload })).toMatchObject({ tone: 'good' });
+  expect(headlineOf({ workload }, 2300)).toEqual({
     sentence: 'The workload has written nothing for 3.2 s.',
     tone: 'bad',
     // The screen reader text omits the duration, which changes ten times per second.
@@ -68,7 +68,7 @@ test('reports an external cluster as unreachable when no broker responds', () =>
   const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
   const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
   expect(clusterStatus(buildClusterModel(testClusterView({ brokers: gone, external })))).toBe('unreachable');
-  expect(said({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
+  expect(headlineOf({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
   expect(clusterStatus(buildClusterModel(testClusterView({ brokers: [...gone.slice(1), broker(1)], external })))).toBe(
     'degraded',
   );

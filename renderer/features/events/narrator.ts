@@ -25,11 +25,15 @@ export function describeLatestEvent(events: readonly JournalEvent[]): EventDescr
   const burst = bursts.findLast(hasWeight(2)) ?? bursts.findLast(hasWeight(1));
   if (!burst) return null;
   const [event] = burst.events;
-  return { sentence: timed(describeEventBurst(burst), event, recent), event, tone: eventStyleOf(event.entry).tone };
+  return {
+    sentence: appendTimeSinceFault(describeEventBurst(burst), event, recent),
+    event,
+    tone: eventStyleOf(event.entry).tone,
+  };
 }
 
 /** Appends the time since the preceding fault, for example "…, 412 ms after broker 2 was killed." */
-function timed(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
+function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
   const finder = new LatestFaultTracker();
   let fault: JournalEvent | null = null;
   for (const earlier of recent) {

@@ -86,11 +86,13 @@ export function planFaults(
       wanted.push({ link, what });
     }
   }
-  return { clear: touched.map(({ id }) => id), add: bothWays(wanted) };
+  return { clear: touched.map(({ id }) => id), add: mergeDirections(wanted) };
 }
 
 /** Merges identical impairments in both directions of a link into one fault, to keep the fault list short. */
-function bothWays(wanted: readonly { readonly link: NetworkLink; readonly what: LinkFaultParameters }[]): Fault[] {
+function mergeDirections(
+  wanted: readonly { readonly link: NetworkLink; readonly what: LinkFaultParameters }[],
+): Fault[] {
   const left = new Map(
     wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.what)} ${index}`, each]),
   );
@@ -102,12 +104,15 @@ function bothWays(wanted: readonly { readonly link: NetworkLink; readonly what: 
       ([, each]) => linkKey(each.link) === back && JSON.stringify(each.what) === JSON.stringify(what),
     );
     if (other !== undefined) left.delete(other[0]);
-    faults.push({ ...what, ...placeOf(link, other !== undefined) });
+    faults.push({ ...what, ...faultEndpointsOf(link, other !== undefined) });
   }
   return faults;
 }
 
-function placeOf({ from, to }: NetworkLink, isBoth: boolean): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
+function faultEndpointsOf(
+  { from, to }: NetworkLink,
+  isBoth: boolean,
+): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
   if (from !== 'clients') return { brokerId: from, peer: to, direction: isBoth ? 'both' : 'out' };
   // Every fault belongs to a broker. A fault on the link from the clients to a broker is therefore an inbound fault of
   // that broker.

@@ -20,7 +20,7 @@ const model = buildClusterModel(
     ],
   }),
 );
-const outlook = (draft: DraftLinkConditions) =>
+const predictForDraft = (draft: DraftLinkConditions) =>
   predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink);
 function preset(label: string): DraftLinkConditions {
   const found = buildNetworkPresets(model).find((each) => each.label === label);
@@ -29,7 +29,7 @@ function preset(label: string): DraftLinkConditions {
 }
 
 test('predicts no effects when all links work', () => {
-  expect(outlook(new Map())).toMatchObject({
+  expect(predictForDraft(new Map())).toMatchObject({
     controllers: [1, 2, 3],
     keepsController: true,
     fenced: [],
@@ -47,19 +47,19 @@ test('the quorum majority counts voters that are down, but not brokers that were
   const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
   const cut = (...ends: number[]): DraftLinkConditions =>
     new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...faultFreeLink, isCut: true }] as const));
-  const look = (brokers: readonly BrokerView[], draft: DraftLinkConditions) =>
+  const predictControllers = (brokers: readonly BrokerView[], draft: DraftLinkConditions) =>
     predictNetworkEffects(
       buildClusterModel(testClusterView({ brokers, quorum })),
       (link) => draft.get(linkKey(link)) ?? faultFreeLink,
     ).controllers;
-  expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
+  expect(predictControllers([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
   // Voters 4 and 5 are down, so a majority needs all of 1, 2 and 3. With the link between 1 and 3 cut, only voter 2
   // reaches both of the others.
-  expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
+  expect(predictControllers([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 
 test('predicts that an isolated controller node is replaced, is fenced as a broker, and stops leading its partitions', () => {
-  expect(outlook(preset('Isolate the controller'))).toMatchObject({
+  expect(predictForDraft(preset('Isolate the controller'))).toMatchObject({
     controllers: [2, 3],
     keepsController: false,
     fenced: [1],
@@ -70,18 +70,18 @@ test('predicts that an isolated controller node is replaced, is fenced as a brok
 });
 
 test('predicts that a controller loses its majority if it can receive but not send', () => {
-  expect(outlook(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
+  expect(predictForDraft(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
 });
 
 test('without any majority, no leaders change and acks=all writes block', () => {
   const cut = { ...faultFreeLink, isCut: true };
   const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
-  expect(outlook(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
+  expect(predictForDraft(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
 });
 
 test('predicts no election when a leader is unreachable only for clients', () => {
   const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...faultFreeLink, isCut: true }]]);
-  expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
+  expect(predictForDraft(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
 });
 
 test('uses each topic’s own min.insync.replicas', () => {
@@ -95,5 +95,5 @@ test('uses each topic’s own min.insync.replicas', () => {
 });
 
 test('slow links add their round-trip time to acks=all writes', () => {
-  expect(outlook(preset('Slow between brokers')).addedMs).toBe(200);
+  expect(predictForDraft(preset('Slow between brokers')).addedMs).toBe(200);
 });

@@ -93,7 +93,7 @@
    * consumer would afterwards reread `again` records with `auto.offset.reset=earliest`, or skip `skipped` records with
    * `latest`.
    */
-  const forgotten = $derived.by(() => {
+  const deletionImpact = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {
       partitions: 0,
       again: 0,
@@ -191,14 +191,15 @@
         <li>A member that joins again starts where <span class="mono">share.auto.offset.reset</span> says.</li>
       {:else}
         <li>
-          {plural(forgotten.partitions, 'committed offset')}
-          {forgotten.partitions === 1 ? 'goes' : 'go'}{deletion?.topic ? `; those of other topics stay` : ''}. “Undo”
-          puts {forgotten.partitions === 1 ? 'it' : 'them'} back while no consumer has joined.
+          {plural(deletionImpact.partitions, 'committed offset')}
+          {deletionImpact.partitions === 1 ? 'goes' : 'go'}{deletion?.topic ? `; those of other topics stay` : ''}.
+          “Undo” puts {deletionImpact.partitions === 1 ? 'it' : 'them'} back while no consumer has joined.
         </li>
         <li>
           A consumer that joins again starts where its <span class="mono">auto.offset.reset</span> says: earliest reads
-          {forgotten.again === null ? 'whatever the log holds' : plural(forgotten.again, 'offset')} again, latest skips
-          {forgotten.skipped === null ? 'the backlog' : formatCount(forgotten.skipped)}.
+          {deletionImpact.again === null ? 'whatever the log holds' : plural(deletionImpact.again, 'offset')} again, latest
+          skips
+          {deletionImpact.skipped === null ? 'the backlog' : formatCount(deletionImpact.skipped)}.
         </li>
       {/if}
     </ul>

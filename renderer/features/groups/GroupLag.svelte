@@ -15,7 +15,7 @@
   import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
   import GroupLagHistory from './GroupLagHistory.svelte';
   import GroupLagSummary from './GroupLagSummary.svelte';
-  import { expiryText, expiryTip, timeBehindText, timeBehindTip } from './lag-text.ts';
+  import { timeUntilDeletionText, timeUntilDeletionTip, timeBehindText, timeBehindTip } from './lag-text.ts';
   import { LagTimesFeed } from './lag-times.svelte.ts';
 
   const { group }: { group: GroupView } = $props();
@@ -61,8 +61,8 @@
    * A sparkline has room for at least this many samples (one minute). If there are fewer, they are aligned to the
    * right.
    */
-  const trailLeast = 60;
-  const mostPeak = $derived(Math.max(1, ...peaks.values()));
+  const sparklineSamplesMin = 60;
+  const highestPeak = $derived(Math.max(1, ...peaks.values()));
   /** Include the current lag, because the samples may be a second old. */
   const peakOf = (row: GroupPartitionRow): number | null =>
     row.lag === null ? (peaks.get(row.key) ?? null) : Math.max(peaks.get(row.key) ?? 0, row.lag);
@@ -80,11 +80,11 @@
     >{/if}
   {#if row.isBeyondEnd !== true}<span>{formatCount(row.lag)}</span>{/if}
 {/snippet}
-{#snippet trailCell(row: GroupPartitionRow)}
+{#snippet sparklineCell(row: GroupPartitionRow)}
   <Sparkline
     values={samples.list.map(({ partitionLags }) => partitionLags[row.key] ?? null)}
-    steps={Math.max(trailLeast, samples.list.length)}
-    most={mostPeak}
+    steps={Math.max(sparklineSamplesMin, samples.list.length)}
+    most={highestPeak}
   />
 {/snippet}
 
@@ -157,7 +157,7 @@
       id: 'trail',
       label: 'Lag over time',
       width: 130,
-      cell: trailCell,
+      cell: sparklineCell,
       spare: true,
       tip: 'The last five minutes, one scale for all partitions; sampled each second',
     },
@@ -176,8 +176,8 @@
       label: 'Until deletion',
       width: 116,
       align: 'end',
-      tip: expiryTip,
-      text: (row) => expiryText(timesByKey.get(row.key)),
+      tip: timeUntilDeletionTip,
+      text: (row) => timeUntilDeletionText(timesByKey.get(row.key)),
     },
     {
       id: 'peak',

@@ -7,8 +7,8 @@
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import { lagText } from './group-rows.ts';
   import {
-    expiryText,
-    expiryTip,
+    timeUntilDeletionText,
+    timeUntilDeletionTip,
     lagStatusStyles,
     timeBehindText,
     timeBehindTip,
@@ -38,8 +38,8 @@
     { label: 'Time behind', value: timeBehindText(times), tip: timeBehindTip },
     {
       label: 'Time until deletion',
-      value: expiryText(times),
-      tip: expiryTip,
+      value: timeUntilDeletionText(times),
+      tip: timeUntilDeletionTip,
       tone: times?.expiresInMs === 0 ? 'lost' : undefined,
     },
   ]);

@@ -14,7 +14,13 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { timeToDrainText, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
-  import { lagStatusStyles, statusRank, timeBehindText, timeBehindTip, unknownStatusMeaning } from './lag-text.ts';
+  import {
+    lagStatusStyles,
+    lagStatusSortRank,
+    timeBehindText,
+    timeBehindTip,
+    unknownStatusMeaning,
+  } from './lag-text.ts';
   import { LagTimesFeed } from './lag-times.svelte.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
@@ -95,7 +101,7 @@
   onopen={(group) => router.go('groups', [group.groupId])}
   columns={[
     { id: 'name', label: 'Group', width: 200, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
-    { id: 'status', label: 'Status', width: 128, cell: statusCell, sortBy: (group) => statusRank(group.status) },
+    { id: 'status', label: 'Status', width: 128, cell: statusCell, sortBy: (group) => lagStatusSortRank(group.status) },
     { id: 'state', label: 'State', width: 112, cell: stateCell, sortBy: (group) => group.state },
     {
       id: 'members',

@@ -17,10 +17,10 @@
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;
   /** On a wide screen, groups with up to this many partitions start expanded. */
-  const openByItselfMax = 12;
+  const autoExpandPartitionsMax = 12;
   let pageWidth = $state(0);
   const isOpen = (group: GroupView): boolean =>
-    screen.groupsOpen.get(group.groupId) ?? (pageWidth >= 1640 && group.partitions.length <= openByItselfMax);
+    screen.groupsOpen.get(group.groupId) ?? (pageWidth >= 1640 && group.partitions.length <= autoExpandPartitionsMax);
 </script>
 
 <svelte:window bind:innerWidth={pageWidth} />

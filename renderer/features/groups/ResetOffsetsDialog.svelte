@@ -94,7 +94,7 @@
         void plan.load(
           cluster.bridge
             .request('groups.previewReset', requested)
-            .then((answer) => ({ ...answer, question: requested })),
+            .then((response) => ({ ...response, question: requested })),
         ),
       previewAfterMs,
     );

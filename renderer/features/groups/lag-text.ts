@@ -43,7 +43,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
 
 export const unknownStatusMeaning = 'Not known: the lag is incomplete, or too few commits have been observed.';
 
-export function statusRank(status: GroupStatus | null = null): number | null {
+export function lagStatusSortRank(status: GroupStatus | null = null): number | null {
   return status === null ? null : Object.keys(lagStatusStyles).indexOf(status);
 }
 
@@ -55,7 +55,7 @@ export function timeBehindText(times: GroupLagTimes | PartitionLagTimes | undefi
   return times.timeBehindMs < 1000 ? unknown : `≥ ${ageText(times.timeBehindMs)}`;
 }
 
-export function expiryText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
+export function timeUntilDeletionText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
   if (times === undefined || times.expiresInMs === null) return unknown;
   const { expiresInMs } = times;
   const partitions = 'partitions' in times ? times.partitions : [times];
@@ -68,5 +68,5 @@ export function expiryText(times: GroupLagTimes | PartitionLagTimes | undefined)
 }
 
 export const timeBehindTip = 'The age of the oldest unread record, by its timestamp';
-export const expiryTip =
+export const timeUntilDeletionTip =
   'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner';

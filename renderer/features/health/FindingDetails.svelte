@@ -10,15 +10,15 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import FindingFix from './FindingFix.svelte';
-  import { levelStyles } from './health-styles.ts';
-  import { findingSubjects } from './subjects.ts';
+  import { findingLevelStyles } from './health-styles.ts';
+  import { listAffectedByFinding } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
-  import { writeTargets } from './what-if-address.ts';
+  import { formatOutageTargetsParameter } from './what-if-address.ts';
 
   const { finding }: { finding: Finding } = $props();
   const { router } = getPage();
 
-  const level = $derived(levelStyles[finding.level]);
+  const level = $derived(findingLevelStyles[finding.level]);
   /**
    * The brokers or the rack whose outage the finding warns about. The list is empty if the finding is not about an
    * outage.
@@ -42,7 +42,7 @@
       <div class="outage-actions">
         <Button
           size="small"
-          onclick={() => router.go('health', [], { tab: 'what-if', without: writeTargets(targets) })}
+          onclick={() => router.go('health', [], { tab: 'what-if', without: formatOutageTargetsParameter(targets) })}
         >
           Show what stops without {formatList(targets.map(targetName))}
         </Button>
@@ -53,7 +53,7 @@
     {/if}
     <FindingFix {finding} />
   </div>
-  <SubjectTable lists={findingSubjects(finding)} />
+  <SubjectTable lists={listAffectedByFinding(finding)} />
 </article>
 
 <style>

@@ -7,7 +7,7 @@
   import CopyButton from '../../ui/CopyButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import HangingDialog from '../transactions/HangingDialog.svelte';
-  import { fixReassignment, fixScript, fixSettingPages } from './fix-steps.ts';
+  import { reassignmentForFix, buildFixScript, configPagesForFix } from './fix-steps.ts';
 
   const { finding }: { finding: Finding } = $props();
   const { router, screen } = getPage();
@@ -16,16 +16,16 @@
   const shownCharactersPerLineMax = 400;
   const menuItemsMax = 15;
 
-  const script = $derived(fixScript(finding.fix.commands, model.current.facts.bootstrap));
+  const script = $derived(buildFixScript(finding.fix.commands, model.current.facts.bootstrap));
   const shownScript = $derived(
     script
       .split('\n', shownLinesMax)
       .map((line) => (line.length > shownCharactersPerLineMax ? `${line.slice(0, shownCharactersPerLineMax)}…` : line))
       .join('\n'),
   );
-  const reassignment = $derived(fixReassignment(finding));
+  const reassignment = $derived(reassignmentForFix(finding));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
-  const pages = $derived(fixSettingPages(finding));
+  const pages = $derived(configPagesForFix(finding));
   const settingItems = $derived(
     pages.slice(0, menuItemsMax).map(({ label, screen: name, path, query }) => ({
       kind: 'action' as const,

@@ -6,7 +6,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import FindingDetails from './FindingDetails.svelte';
-  import { levelStyles } from './health-styles.ts';
+  import { findingLevelStyles } from './health-styles.ts';
 
   const { report }: { report: CheckReport } = $props();
   const { router } = getPage();
@@ -32,7 +32,7 @@
   <div class="findings">
     <nav aria-label="Findings">
       {#each findingLevels as level (level)}
-        {@const { label, shape, tone } = levelStyles[level]}
+        {@const { label, shape, tone } = findingLevelStyles[level]}
         {@const ofLevel = findings.filter((finding) => finding.level === level)}
         {#if ofLevel.length > 0}
           <h2 class="caption">{label}</h2>

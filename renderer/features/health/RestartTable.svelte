@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
-  import { describeVerdict, targetName, verdictLabels } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { describeOutageRowNotes, targetName, verdictLabels } from '../../../main/rehearsal/timeline/check-words.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -41,7 +41,7 @@
     count('offline', 'Offline', 68, 'Partitions that would go offline'),
     count('writesRefused', 'Writes fail', 84, 'Partitions that would fail writes with acks=all'),
     count('groupsStopped', 'Groups stop', 96, 'Groups that would stop'),
-    { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeVerdict },
+    { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeOutageRowNotes },
   ];
 </script>
 

@@ -7,12 +7,12 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { subjectPlace, type Subject, type SubjectList } from './subjects.ts';
+  import { routeForAffectedItem, type AffectedItem, type AffectedItemList } from './subjects.ts';
 
-  const { lists }: { lists: readonly SubjectList[] } = $props();
+  const { lists }: { lists: readonly AffectedItemList[] } = $props();
   const { router } = getPage();
 
-  type Row = Subject & { readonly index: number };
+  type Row = AffectedItem & { readonly index: number };
   const list = $derived(lists.find(({ id }) => id === router.query('list')) ?? lists[0]);
   const filter = $derived(router.query('q').toLowerCase());
   const all = $derived((list?.rows ?? []).map((row, index): Row => ({ ...row, index })));
@@ -25,15 +25,15 @@
   ]);
 
   function open(row: Row): void {
-    const place = subjectPlace(row);
-    if (place !== null) router.go(...place);
+    const route = routeForAffectedItem(row);
+    if (route !== null) router.go(...route);
   }
 </script>
 
 {#snippet nameCell(row: Row)}
-  {@const place = subjectPlace(row)}
-  {#if place === null}<span class="truncate">{row.name}</span>
-  {:else}<a class="truncate" tabindex="-1" href={router.href(...place)} onclick={(event) => event.stopPropagation()}
+  {@const route = routeForAffectedItem(row)}
+  {#if route === null}<span class="truncate">{row.name}</span>
+  {:else}<a class="truncate" tabindex="-1" href={router.href(...route)} onclick={(event) => event.stopPropagation()}
       >{row.name}</a
     >{/if}
 {/snippet}

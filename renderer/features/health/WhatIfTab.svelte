@@ -16,7 +16,7 @@
   import OutageResult from './OutageResult.svelte';
   import RestartTable from './RestartTable.svelte';
   import TargetPicker from './TargetPicker.svelte';
-  import { readTargets, toggleTarget, writeTargets } from './what-if-address.ts';
+  import { parseOutageTargetsParameter, toggleTarget, formatOutageTargetsParameter } from './what-if-address.ts';
 
   const { shape }: { shape: ClusterShape } = $props();
   const { router } = getPage();
@@ -24,17 +24,17 @@
   const cluster = $derived(toOutageCluster(shape));
   const rows = $derived(predictEachOutage(cluster));
   const without = $derived(router.query('without'));
-  const asked = $derived(readTargets(without));
+  const parsedTargets = $derived(parseOutageTargetsParameter(without));
   const exists = (target: OutageTarget): boolean => brokersOfTarget(cluster.brokers, target).length > 0;
-  const targets = $derived(asked.targets.filter(exists));
+  const targets = $derived(parsedTargets.targets.filter(exists));
   const missing = $derived([
-    ...asked.targets.filter((target) => !exists(target)).map(targetName),
-    ...asked.malformed.map((text) => `“${text}”`),
+    ...parsedTargets.targets.filter((target) => !exists(target)).map(targetName),
+    ...parsedTargets.malformed.map((text) => `“${text}”`),
   ]);
   let resultWidth = $state(520);
 
   const choose = (next: readonly OutageTarget[]): void =>
-    router.setQuery({ tab: 'what-if', without: writeTargets(next) });
+    router.setQuery({ tab: 'what-if', without: formatOutageTargetsParameter(next) });
 </script>
 
 <TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleTarget(targets, target))} />

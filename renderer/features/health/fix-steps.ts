@@ -14,19 +14,19 @@ export type FixPage = {
 /**
  * Builds the shell script for a fix. It first sets `$BOOTSTRAP`, from which the commands read the cluster's address.
  */
-export function fixScript(commands: readonly string[], bootstrap: string): string {
+export function buildFixScript(commands: readonly string[], bootstrap: string): string {
   const address = /^[\w.,:-]+$/.test(bootstrap) ? bootstrap : `'${bootstrap.replaceAll("'", `'\\''`)}'`;
   return [`BOOTSTRAP=${address}`, ...commands].join('\n');
 }
 
 /** Returns the reassignment that the fix proposes, or null if it moves no replicas. */
-export function fixReassignment({ fix }: Finding): ReassignmentDialogTarget | null {
+export function reassignmentForFix({ fix }: Finding): ReassignmentDialogTarget | null {
   const moves = fix.actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));
   return moves.length === 0 ? null : { topics: [...new Set(moves.map(({ topic }) => topic))], moves };
 }
 
 /** Returns the page of each topic setting that the fix changes, with that setting's editor open. */
-export function fixSettingPages({ fix }: Finding): FixPage[] {
+export function configPagesForFix({ fix }: Finding): FixPage[] {
   return fix.actions.flatMap((action) =>
     action.kind !== 'set-topic-settings'
       ? []

@@ -6,7 +6,7 @@ import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
 
 type Style = { readonly label: string; readonly shape: GlyphShape; readonly tone: GlyphTone };
 
-export const levelStyles: Readonly<Record<FindingLevel, Style>> = {
+export const findingLevelStyles: Readonly<Record<FindingLevel, Style>> = {
   critical: { label: 'Critical', shape: 'cross', tone: 'lost' },
   warning: { label: 'Warning', shape: 'triangle', tone: 'degraded' },
   info: { label: 'Info', shape: 'hollow-diamond', tone: 'muted' },

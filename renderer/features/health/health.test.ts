@@ -7,16 +7,19 @@ import type { PartitionView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { testClusterView, testPartition } from '../../state/fixtures.test-data.ts';
 import { replicationFingerprint } from './fingerprint.ts';
-import { fixScript } from './fix-steps.ts';
-import { outageSubjects, subjectPlace } from './subjects.ts';
-import { readTargets, writeTargets } from './what-if-address.ts';
+import { buildFixScript } from './fix-steps.ts';
+import { listAffectedByOutage, routeForAffectedItem } from './subjects.ts';
+import { parseOutageTargetsParameter, formatOutageTargetsParameter } from './what-if-address.ts';
 
 test('outage targets round-trip through the URL even if a rack name contains a comma, and malformed entries are reported', () => {
   const targets: OutageTarget[] = [
     { kind: 'broker', id: 2 },
     { kind: 'rack', name: 'a,b %2C' },
   ];
-  expect(readTargets(`${writeTargets(targets)},broker:2,zone:1`)).toEqual({ targets, malformed: ['zone:1'] });
+  expect(parseOutageTargetsParameter(`${formatOutageTargetsParameter(targets)},broker:2,zone:1`)).toEqual({
+    targets,
+    malformed: ['zone:1'],
+  });
 });
 
 test('the replication fingerprint changes with the ISR or min.insync.replicas, but not with offsets', () => {
@@ -29,10 +32,10 @@ test('the replication fingerprint changes with the ISR or min.insync.replicas, b
 test('outageSubjects lists the affected partitions and groups, and marks those that were already failing before the outage', () => {
   const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
-  const rows = outageSubjects(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
+  const rows = listAffectedByOutage(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
     (list) => list.rows,
   );
-  expect(rows.map((row) => [subjectPlace(row), row.note])).toEqual([
+  expect(rows.map((row) => [routeForAffectedItem(row), row.note])).toEqual([
     [['topics', ['my-topic', '0']], 'Offline'],
     [['topics', ['my-topic', '1']], 'Offline (already now)'],
     [['groups', ['billing']], 'Cannot read my-topic-0, my-topic-1 (already now)'],
@@ -40,6 +43,6 @@ test('outageSubjects lists the affected partitions and groups, and marks those t
 });
 
 test('fixScript quotes a bootstrap address that contains shell metacharacters', () => {
-  expect(fixScript(['fix'], 'a:1,b:2')).toBe('BOOTSTRAP=a:1,b:2\nfix');
-  expect(fixScript(['fix'], '[::1]:9092')).toBe("BOOTSTRAP='[::1]:9092'\nfix");
+  expect(buildFixScript(['fix'], 'a:1,b:2')).toBe('BOOTSTRAP=a:1,b:2\nfix');
+  expect(buildFixScript(['fix'], '[::1]:9092')).toBe("BOOTSTRAP='[::1]:9092'\nfix");
 });

@@ -5,7 +5,7 @@ import type { StoppedGroup } from '../../../main/contract/outage/group-outcome.t
 import type { OutagePrediction } from '../../../main/contract/outage/predict-outage.ts';
 import { formatCount } from '../../text/format.ts';
 
-export type Subject = {
+export type AffectedItem = {
   /**
    * The type of resource that the row links to. A `text` row is a plain line of evidence for a finding, and has no
    * link.
@@ -15,12 +15,12 @@ export type Subject = {
   readonly note?: string;
 };
 
-export type SubjectList = { readonly id: string; readonly label: string; readonly rows: readonly Subject[] };
+export type AffectedItemList = { readonly id: string; readonly label: string; readonly rows: readonly AffectedItem[] };
 
 const namesInNoteMax = 3;
 
 /** Returns the screen and path of the subject's page, or null if it has none. */
-export function subjectPlace({ kind, name }: Subject): ['topics' | 'groups' | 'brokers', string[]] | null {
+export function routeForAffectedItem({ kind, name }: AffectedItem): ['topics' | 'groups' | 'brokers', string[]] | null {
   if (kind === 'text') return null;
   if (kind !== 'partition') return [`${kind}s`, [name]];
   // A topic's name may contain dashes, so the partition number starts after the last one.
@@ -28,8 +28,8 @@ export function subjectPlace({ kind, name }: Subject): ['topics' | 'groups' | 'b
   return ['topics', [name.slice(0, dash), name.slice(dash + 1)]];
 }
 
-export function findingSubjects({ details, affected }: Finding): SubjectList[] {
-  const list = (label: string, kind: Subject['kind'], names: readonly (string | number)[]): SubjectList => ({
+export function listAffectedByFinding({ details, affected }: Finding): AffectedItemList[] {
+  const list = (label: string, kind: AffectedItem['kind'], names: readonly (string | number)[]): AffectedItemList => ({
     id: kind,
     label,
     rows: names.map((name) => ({ kind, name: String(name) })),
@@ -44,14 +44,14 @@ export function findingSubjects({ details, affected }: Finding): SubjectList[] {
 }
 
 /** Lists what an outage affects, with the most severe effects first. */
-export function outageSubjects(prediction: OutagePrediction): SubjectList[] {
+export function listAffectedByOutage(prediction: OutagePrediction): AffectedItemList[] {
   const { already, unknown } = prediction;
-  const partitions = (names: readonly string[], note: string, before: readonly string[] = []): Subject[] => {
+  const partitions = (names: readonly string[], note: string, before: readonly string[] = []): AffectedItem[] => {
     const known = new Set(before);
     return names.map((name) => ({ kind: 'partition', name, note: known.has(name) ? `${note} (already now)` : note }));
   };
   const stoppedBefore = new Set(already.groupsStopped);
-  const groups = (names: readonly string[], note: string): Subject[] =>
+  const groups = (names: readonly string[], note: string): AffectedItem[] =>
     names.map((name) => ({ kind: 'group', name, note }));
   return [
     {
@@ -68,7 +68,7 @@ export function outageSubjects(prediction: OutagePrediction): SubjectList[] {
       id: 'groups',
       label: 'Groups',
       rows: [
-        ...prediction.groupCauses.map((group): Subject => ({
+        ...prediction.groupCauses.map((group): AffectedItem => ({
           kind: 'group',
           name: group.groupId,
           note: `${describeStop(group)}${stoppedBefore.has(group.groupId) ? ' (already now)' : ''}`,

@@ -10,11 +10,14 @@ import {
  * Serializes brokers and racks as a comma-separated URL parameter. A rack name may itself contain commas, so commas and
  * the escape character are escaped.
  */
-export function writeTargets(targets: readonly OutageTarget[]): string {
+export function formatOutageTargetsParameter(targets: readonly OutageTarget[]): string {
   return targets.map((target) => formatOutageTarget(target).replace(/[%,]/g, encodeURIComponent)).join(',');
 }
 
-export function readTargets(text: string): { readonly targets: OutageTarget[]; readonly malformed: string[] } {
+export function parseOutageTargetsParameter(text: string): {
+  readonly targets: OutageTarget[];
+  readonly malformed: string[];
+} {
   const parts = [...new Set(text.split(','))].filter((part) => part !== '');
   const parse = (part: string) => parseOutageTarget(part.replace(/%2[5C]/g, decodeURIComponent));
   return {

@@ -52,7 +52,7 @@
   $effect(() => {
     // This effect reloads the results and starts the next queued fault, but only when no drill is running.
     if (running !== null) return;
-    void runs.load(cluster.bridge.request('drill.runs', {}).then((answer) => answer.runs));
+    void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
     const [next, ...others] = untrack(() => waiting);
     if (next === undefined) return;
     waiting = others;
@@ -97,23 +97,23 @@
   {/if}
 {/snippet}
 
-{#snippet rows(ways: readonly DeliveryVariant[], what: string)}
+{#snippet rows(variants: readonly DeliveryVariant[], what: string)}
   <tbody>
     <tr class="part"><th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th></tr>
-    {#each ways as way (way.client)}
+    {#each variants as variant (variant.client)}
       <tr>
-        <th scope="row">{way.title}<span>{way.hint}</span></th>
+        <th scope="row">{variant.title}<span>{variant.hint}</span></th>
         {#each deliveryFaults as fault (fault.name)}
-          {@const ledger = ledgerOf(fault, way)}
+          {@const ledger = ledgerOf(fault, variant)}
           <td>
             {#if ledger}
               <button
                 type="button"
                 class:old={isRunning(fault)}
-                aria-pressed={fault === chosenFault && way === chosenClientConfig}
-                aria-label="{way.title}, {fault.title}: {deliveryOutcomeEquation(ledger)}"
+                aria-pressed={fault === chosenFault && variant === chosenClientConfig}
+                aria-label="{variant.title}, {fault.title}: {deliveryOutcomeEquation(ledger)}"
                 data-tip={deliveryOutcomeEquation(ledger)}
-                onclick={() => router.setQuery({ cell: `${fault.name}/${way.client}` })}
+                onclick={() => router.setQuery({ cell: `${fault.name}/${variant.client}` })}
               >
                 <strong class:lost={ledger.lost > 0} class:twice={ledger.lost === 0 && ledger.twice > 0}
                   >{deliveryOutcomeSummary(ledger)}</strong

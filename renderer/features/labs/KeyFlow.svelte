@@ -11,7 +11,7 @@
     type FlowBlock,
     type PartitionFlowRow,
     layOutFlowDiagram,
-    saturatedAbove,
+    bandwidthSaturationThreshold,
   } from './flow-picture.ts';
 
   type Props = {
@@ -48,7 +48,7 @@
   };
   const isOfBrokers = $derived(load.side === 'Brokers');
   const idleCount = $derived(load.blocks.filter(({ rows }) => rows === 0).length);
-  const overloadedAbove = $derived(isLive ? (isOfBrokers ? saturatedAbove : 0.97) : 1);
+  const overloadedAbove = $derived(isLive ? (isOfBrokers ? bandwidthSaturationThreshold : 0.97) : 1);
   const toneOf = (busyShare: number): string =>
     busyShare > overloadedAbove ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
   function blockTipOf({ name, busyShare, perSecond }: FlowBlock): string {

@@ -22,7 +22,7 @@
   const { cluster, kept, router } = getPage();
   const model = getModel();
   /** Whether the cluster is external. The lab can compute loads for any cluster, but a live run needs a local one. */
-  const isElsewhere = $derived(model.current.facts.external !== null);
+  const isExternal = $derived(model.current.facts.external !== null);
   const feed = new KeyLabFeed(cluster.bridge);
   onMount(() => feed.follow());
 
@@ -75,7 +75,7 @@
       onchange={(next: 'flow' | 'curve') => router.setQuery({ show: next === 'flow' ? null : next })}
     />
   {/if}
-  {#if isElsewhere}
+  {#if isExternal}
     <span class="caption">Only local clusters can run it</span>
   {:else if isRunning}
     {#if !showsRun}<Button onclick={watch}>Watch the run</Button>{/if}

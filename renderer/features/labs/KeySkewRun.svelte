@@ -82,7 +82,7 @@
   });
   const names = $derived([...new Set(run.samples.flatMap(({ lagByMember }) => Object.keys(lagByMember)))]);
   const brokerColours = ['accent', 'epoch-3', 'text-2'];
-  const wholeSeconds = $derived(Math.max(30_000, run.samples.at(-1)?.atMs ?? 0));
+  const chartSpanMs = $derived(Math.max(30_000, run.samples.at(-1)?.atMs ?? 0));
 
   async function apply(): Promise<void> {
     applying = true;
@@ -139,7 +139,7 @@
           }))}
           format={(value) => `${formatCount(Math.round(value / 1000))} KB`}
           height={110}
-          elapsedMs={wholeSeconds}
+          elapsedMs={chartSpanMs}
         />
       </div>
     {/if}
@@ -157,7 +157,7 @@
         format={(value) => formatCount(Math.round(value))}
         height={setup.brokers ? 110 : 240}
         whole
-        elapsedMs={wholeSeconds}
+        elapsedMs={chartSpanMs}
       />
     </div>
     <ul class="changes" aria-label="Fixes">

@@ -37,7 +37,7 @@
     Math.max(view?.logEndOffset ?? 0, view?.topic === lastAcknowledged.topic ? lastAcknowledged.end : 0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let busy = $state(false);
-  let forgotten = 0;
+  let tombstoneCount = 0;
 
   // The topic on which the lab triggers frequent retention checks, or undefined if it needs none. Lowering the broker's
   // check interval instead would affect all topics.
@@ -89,7 +89,7 @@
     <Button
       disabled={busy}
       tip="A record without a value: the cleaner removes the key’s older records, and the tombstone itself no sooner than a minute later"
-      onclick={() => void write([tombstoneRecord(forgotten++)])}>Delete a key</Button
+      onclick={() => void write([tombstoneRecord(tombstoneCount++)])}>Delete a key</Button
     >
   {/if}
   <Button look="primary" disabled={busy} onclick={() => void update()}

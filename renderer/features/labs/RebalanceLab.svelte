@@ -94,15 +94,15 @@
   {#if refusal}<RefusalBox {refusal} />{/if}
   <div class="groups">
     {#if timeouts !== null && rebalances.length > 0}<p class="timeouts">{timeouts}</p>{/if}
-    {#each rebalances as turn (turn.groupId)}
-      <section aria-label={titleOf(turn.groupId)}>
-        <PanelHead title={titleOf(turn.groupId)}>
+    {#each rebalances as groupResult (groupResult.groupId)}
+      <section aria-label={titleOf(groupResult.groupId)}>
+        <PanelHead title={titleOf(groupResult.groupId)}>
           {#snippet facts()}
             <p>
-              <b>{plural(turn.moved, 'partition')}</b> moved in {plural(turn.rounds, 'round')};
-              {#if turn.unowned === 0}none was ever unassigned{:else}<b>{turn.unowned}</b>
-                {turn.unowned === 1 ? 'was' : 'were'} unassigned for up to
-                <b>{formatDuration(turn.longestMs)}</b>, {formatDuration(turn.totalMs)} in total{/if}
+              <b>{plural(groupResult.moved, 'partition')}</b> moved in {plural(groupResult.rounds, 'round')};
+              {#if groupResult.unowned === 0}none was ever unassigned{:else}<b>{groupResult.unowned}</b>
+                {groupResult.unowned === 1 ? 'was' : 'were'} unassigned for up to
+                <b>{formatDuration(groupResult.longestMs)}</b>, {formatDuration(groupResult.totalMs)} in total{/if}
             </p>
           {/snippet}
           {#snippet actions()}
@@ -111,7 +111,7 @@
             >
           {/snippet}
         </PanelHead>
-        <RebalanceLanes picture={turn.picture} rebalance={turn.rebalance} />
+        <RebalanceLanes picture={groupResult.picture} rebalance={groupResult.rebalance} />
       </section>
     {:else}
       <EmptyState title={last.loading ? 'Looking for the last run' : 'Not run yet'}>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';
-  import { readText } from '../../text/read-text.ts';
+  import { readFileAsText } from '../../text/read-text.ts';
   import Field from '../../ui/Field.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
@@ -27,7 +27,7 @@
     const file = event.dataTransfer?.files[0];
     if (!file) return;
     event.preventDefault();
-    kept.keyList = await readText(file);
+    kept.keyList = await readFileAsText(file);
   }
 </script>
 

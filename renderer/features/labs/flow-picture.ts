@@ -72,7 +72,7 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribut
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
   });
   if (run.setup.brokers !== undefined)
-    return groupByLeader(load, rows, new Map(run.brokers.map((each) => [each.id, linkLoadOf(each)])));
+    return groupByLeader(load, rows, new Map(run.brokers.map((each) => [each.id, brokerBandwidthUtilization(each)])));
   const members = run.members.flatMap(({ name, partitions, busyShare, perSecond, lag }) =>
     blocksOf(partitions).map(({ row, rows: count }) => ({ name, busyShare, perSecond, lag, row, rows: count })),
   );
@@ -83,14 +83,14 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribut
  * A broker's link counts as saturated when its records use more than this fraction of its bandwidth. The threshold is
  * below 1 because protocol overhead and pauses between fetches use the remainder.
  */
-export const saturatedAbove = 0.85;
+export const bandwidthSaturationThreshold = 0.85;
 
 /**
  * Returns the fraction of a broker's bandwidth that is in use, or null if the bandwidth is unlimited. The result is
  * capped at 1. The measured rate can exceed the limit, because it includes all of a response that began before the
  * measuring window.
  */
-export function linkLoadOf({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
+export function brokerBandwidthUtilization({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
   return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
 }
 
@@ -141,11 +141,11 @@ export type FlowDiagramLayout = {
 };
 
 /** The diagram aims for at least this height in pixels, even if less space is available. */
-const heightLeast = 312;
-const rowHeightLeast = 14;
-const rowHeightMost = 48;
+const diagramHeightMin = 312;
+const rowHeightMin = 14;
+const rowHeightMax = 48;
 const keyGap = 6;
-const keyHeightLeast = 18;
+const keyHeightMin = 18;
 /** Width of the SVG view box for the bands, which is stretched to fit. */
 export const bandViewBoxWidth = 100;
 
@@ -162,9 +162,9 @@ export function layOutFlowDiagram(
   room = 0,
   rowOf = (partition: number): number => partition,
 ): FlowDiagramLayout {
-  const rowHeight = Math.max(rowHeightLeast, Math.min(rowHeightMost, Math.max(heightLeast, room) / rowCount));
+  const rowHeight = Math.max(rowHeightMin, Math.min(rowHeightMax, Math.max(diagramHeightMin, room) / rowCount));
   const height = rowHeight * rowCount;
-  const free = Math.max(0, height - flows.length * (keyHeightLeast + keyGap) + keyGap);
+  const free = Math.max(0, height - flows.length * (keyHeightMin + keyGap) + keyGap);
   const filled = new Map<number, number>();
   const widthOf = (share: number): number => (most === 0 ? 0 : (share / most) * (rowHeight - 3));
   for (const { to } of flows) {
@@ -174,7 +174,7 @@ export function layOutFlowDiagram(
   const bands: KeyFlowBand[] = [];
   let top = 0;
   const keys = flows.map(({ key, share, to }): FlowDiagramKeyNode => {
-    const node = { key, share, top, height: keyHeightLeast + share * free };
+    const node = { key, share, top, height: keyHeightMin + share * free };
     top += node.height + keyGap;
     let from = node.top;
     for (const [partition, part] of [...to].sort(([a], [b]) => rowOf(a) - rowOf(b))) {

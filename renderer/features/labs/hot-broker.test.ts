@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { buildPredictedFlowData, linkLoadOf } from './flow-picture.ts';
+import { buildPredictedFlowData, brokerBandwidthUtilization } from './flow-picture.ts';
 import { readKeyLabSetup, readProposedKeyLabLayout } from './key-setup.ts';
 import { describeBrokerLoad } from './lab-sentences.ts';
 
@@ -29,5 +29,5 @@ test('splitting the hot keys keeps every broker below 85 % of its bandwidth', ()
 });
 
 test('linkLoadOf returns null for a broker whose bandwidth limit was removed', () => {
-  expect(linkLoadOf({ id: 1, bytesPerSecond: 500, bytesPerSecondMax: null })).toBeNull();
+  expect(brokerBandwidthUtilization({ id: 1, bytesPerSecond: 500, bytesPerSecondMax: null })).toBeNull();
 });

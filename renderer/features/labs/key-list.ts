@@ -47,8 +47,8 @@ export function parseKeyList(text: string): ParsedKeyList {
     .filter((line) => !/^(?:[\s|+]*|[\s|+-]*--[\s|+-]*|\(\d+ rows?\)|```\w*)$/.test(line));
   // Some programs end every line with a column separator. If all lines end that way, the trailing separators are
   // removed.
-  const isClosed = all.length > 0 && all.every((line) => /[^,;\t|][,;\t|]\s*$/.test(line));
-  const rows = isClosed ? all.map((line) => line.replace(/[,;\t|]\s*$/, '')) : all;
+  const hasTrailingSeparators = all.length > 0 && all.every((line) => /[^,;\t|][,;\t|]\s*$/.test(line));
+  const rows = hasTrailingSeparators ? all.map((line) => line.replace(/[,;\t|]\s*$/, '')) : all;
   const weigh = layoutOf(rows);
   const weights = new Map<string, number>();
   const leftOut = new Set<string>();
@@ -57,7 +57,7 @@ export function parseKeyList(text: string): ParsedKeyList {
     const { key, weight } = weigh(row);
     // Skip empty keys and a header line such as `key,count`. The first line is a header if it has a word where the
     // other lines have a count.
-    if (key === '' || (index === 0 && weight === null && rows.length > 1 && isHead.test(row))) continue;
+    if (key === '' || (index === 0 && weight === null && rows.length > 1 && headerLinePattern.test(row))) continue;
     lines += 1;
     if (weight === null) uncounted += 1;
     if (weights.has(key) || weights.size < keyListLengthMax) weights.set(key, (weights.get(key) ?? 0) + (weight ?? 1));
@@ -66,32 +66,32 @@ export function parseKeyList(text: string): ParsedKeyList {
   return { keys: [...weights].map(([key, weight]) => ({ key, weight })), lines, leftOut: leftOut.size, uncounted };
 }
 
-const isHead = /^(?!.*(?:\bn\/?a\b|\bnan\b|\binf))[\p{L}"'_ .()-]+[,;\t|][\p{L}"'_ .()-]+$/iu;
+const headerLinePattern = /^(?!.*(?:\bn\/?a\b|\bnan\b|\binf))[\p{L}"'_ .()-]+[,;\t|][\p{L}"'_ .()-]+$/iu;
 
-type Weighed = { readonly key: string; readonly weight: number | null };
+type ParsedKeyLine = { readonly key: string; readonly weight: number | null };
 
 /**
  * Detects the column format that most lines use, and returns a parser that applies this format to every line, so that
  * keys containing commas or numbers stay intact.
  */
-function layoutOf(rows: readonly string[]): (row: string) => Weighed {
-  const layouts = [countBehind, countBefore, countOfUniq] as const;
-  const isMost = (layout: (row: string) => Weighed): boolean =>
+function layoutOf(rows: readonly string[]): (row: string) => ParsedKeyLine {
+  const layouts = [parseKeyThenCount, parseCountThenKey, countOfUniq] as const;
+  const isMost = (layout: (row: string) => ParsedKeyLine): boolean =>
     rows.filter((row) => layout(row).weight !== null).length * 2 > Math.max(1, rows.length - 1);
   return layouts.find(isMost) ?? ((row) => ({ key: unquoted(row), weight: 1 }));
 }
 
-const countBehind = (row: string): Weighed => {
+const parseKeyThenCount = (row: string): ParsedKeyLine => {
   const [, key = row, separator = '', count = ''] = /^(.*?)\s*([,;\t|])\s*("[^"]*"|[^,;\t|"]*)\s*$/.exec(row) ?? [];
   return { key: unquoted(key), weight: countOf(count, separator) };
 };
 
-const countBefore = (row: string): Weighed => {
+const parseCountThenKey = (row: string): ParsedKeyLine => {
   const [, count = '', separator = '', key = row] = /^\s*("[^"]*"|[^,;\t|"]*?)\s*([,;\t|])\s*(.*)$/.exec(row) ?? [];
   return { key: unquoted(key), weight: countOf(count, separator) };
 };
 
-const countOfUniq = (row: string): Weighed => {
+const countOfUniq = (row: string): ParsedKeyLine => {
   const [, count = '', key = row] = /^\s*(\d+) (.+)$/.exec(row) ?? [];
   return { key: unquoted(key), weight: countOf(count, ' ') };
 };

@@ -47,8 +47,8 @@ test('suggests adding consumers if that alone removes the overload', () => {
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
-  const cure = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
-  expect(cure && suggestMoreConsumers(cure)).toBe(
+  const requiredConsumers = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
+  expect(requiredConsumers && suggestMoreConsumers(requiredConsumers)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );
   // A single key that needs two seconds of work per second overloads any consumer.

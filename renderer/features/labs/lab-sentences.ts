@@ -10,7 +10,7 @@ import {
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
-import { linkLoadOf, saturatedAbove } from './flow-picture.ts';
+import { brokerBandwidthUtilization, bandwidthSaturationThreshold } from './flow-picture.ts';
 
 const namedMax = 3;
 
@@ -48,9 +48,14 @@ export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly
  */
 function describeSaturation({ brokers }: KeyLabRunView): string | null {
   const [busiest, next] = brokers
-    .map((each) => ({ id: each.id, load: linkLoadOf(each) ?? 0 }))
+    .map((each) => ({ id: each.id, load: brokerBandwidthUtilization(each) ?? 0 }))
     .toSorted((a, b) => b.load - a.load);
-  if (busiest === undefined || next === undefined || busiest.load <= saturatedAbove || next.load > saturatedAbove)
+  if (
+    busiest === undefined ||
+    next === undefined ||
+    busiest.load <= bandwidthSaturationThreshold ||
+    next.load > bandwidthSaturationThreshold
+  )
     return null;
   return `Broker ${busiest.id} is saturated, while no other uses more than ${formatPercent(next.load)} of its bandwidth.`;
 }

@@ -11,7 +11,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { beginStep, courseSteps, describeStep, nextOpenStep } from './course-progress.ts';
+  import { beginStep, courseSteps, describeStep, nextUnfinishedStep } from './course-progress.ts';
 
   const page = getPage();
   const { cluster, drills, preferences, router } = page;
@@ -31,7 +31,7 @@
     if (current === undefined) return;
     const { id, kind } = current.step;
     if (kind === 'exercise') preferences.setCourseStepDone(id, true);
-    const next = nextOpenStep((each) => each === id || preferences.isCourseStepDone(each), id);
+    const next = nextUnfinishedStep((each) => each === id || preferences.isCourseStepDone(each), id);
     if (next?.lesson === current.lesson) {
       beginStep(page, next.step);
       return;

@@ -7,7 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { beginStep, courseSteps, nextOpenStep } from './course-progress.ts';
+  import { beginStep, courseSteps, nextUnfinishedStep } from './course-progress.ts';
   import LessonView from './LessonView.svelte';
 
   const { drills }: { drills: readonly DrillSummary[] } = $props();
@@ -20,11 +20,11 @@
   const lesson = $derived(
     lessons.find(({ id }) => id === router.query('lesson')) ??
       courseSteps.find(({ step }) => step.id === preferences.courseStep)?.lesson ??
-      nextOpenStep(isDone)?.lesson ??
+      nextUnfinishedStep(isDone)?.lesson ??
       lessons[0],
   );
   const next = $derived(
-    lesson?.steps.find(({ id }) => !isDone(id)) ?? nextOpenStep(isDone, lesson?.steps.at(-1)?.id)?.step,
+    lesson?.steps.find(({ id }) => !isDone(id)) ?? nextUnfinishedStep(isDone, lesson?.steps.at(-1)?.id)?.step,
   );
 </script>
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { courseSteps, nextOpenStep } from './course-progress.ts';
+import { courseSteps, nextUnfinishedStep } from './course-progress.ts';
 
 const ids = courseSteps.map(({ step }) => step.id);
 
 test('the course continues with the first unfinished step after the current one', () => {
-  expect(nextOpenStep(() => false)?.step.id).toBe(ids[0]);
-  expect(nextOpenStep((id) => id === ids[3], ids[2])?.step.id).toBe(ids[4]);
+  expect(nextUnfinishedStep(() => false)?.step.id).toBe(ids[0]);
+  expect(nextUnfinishedStep((id) => id === ids[3], ids[2])?.step.id).toBe(ids[4]);
 });
 
 test('after the last step, the course returns to a skipped step or ends', () => {
-  expect(nextOpenStep((id) => id !== ids[1], ids.at(-1))?.step.id).toBe(ids[1]);
-  expect(nextOpenStep(() => true, ids.at(-1))).toBeNull();
+  expect(nextUnfinishedStep((id) => id !== ids[1], ids.at(-1))?.step.id).toBe(ids[1]);
+  expect(nextUnfinishedStep(() => true, ids.at(-1))).toBeNull();
 });

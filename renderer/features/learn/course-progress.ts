@@ -19,7 +19,7 @@ export const courseSteps: readonly CourseStepWithLesson[] = lessons.flatMap((les
  * Returns the first unfinished step after `afterId`, wrapping around to the start of the course. Returns null if all
  * steps are done.
  */
-export function nextOpenStep(
+export function nextUnfinishedStep(
   isDone: (id: string) => boolean,
   afterId: string | null = null,
 ): CourseStepWithLesson | null {

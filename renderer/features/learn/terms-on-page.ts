@@ -4,7 +4,7 @@
 // Two attributes adjust the search. `data-no-terms` excludes an element. `data-term` treats an element as a label, so
 // that even very common terms in it get a tooltip.
 
-import type { TooltipTermExplainer, Explanation } from '../../ui/explainer.ts';
+import type { TooltipTermExplainer, TermExplanation } from '../../ui/explainer.ts';
 import { distinctTermsIn, findTerms } from './find-terms.ts';
 import type { GlossaryTerm } from './glossary-term.ts';
 
@@ -16,7 +16,7 @@ const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role=
  */
 const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
-const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): Explanation => {
+const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplanation => {
   return { title: name, text: explanation, hint: 'F1: all terms on this screen, with links', box };
 };
 

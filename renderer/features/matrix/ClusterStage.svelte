@@ -4,9 +4,9 @@
   import { getModel, getPage } from '../../state/context.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { brokerMenuNotes, buildBrokerMenu } from '../brokers/broker-menu.ts';
-  import { defaultTopic, LiveStage } from '../stage/live-stage.ts';
-  import { type StageLink, stripsMax } from '../stage/stage-state.ts';
+  import { brokerLossImpactLines, buildBrokerMenu } from '../brokers/broker-menu.ts';
+  import { defaultStageTopic, LiveStage } from '../stage/live-stage.ts';
+  import { type StageLink, drawnPartitionsMax } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
   import StageFocus from '../stage/StageFocus.svelte';
@@ -24,7 +24,7 @@
   // diagram does not switch topics with every burst of traffic.
   const fallback = $derived.by(() => {
     void [allTopics, workloadTopic];
-    return untrack(() => defaultTopic(model.current));
+    return untrack(() => defaultStageTopic(model.current));
   });
   const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : fallback);
   const topics = $derived(
@@ -35,7 +35,7 @@
   const partitionCount = $derived(model.current.partitions.get(topic)?.length ?? 0);
   const first = $derived.by(() => {
     const wanted = Number(router.query('partition'));
-    return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / stripsMax) * stripsMax : 0;
+    return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / drawnPartitionsMax) * drawnPartitionsMax : 0;
   });
 
   const live = new LiveStage();
@@ -79,7 +79,7 @@
   {@const { target, anchor } = menu}
   <Menu
     heading={typeof target === 'number' ? `Broker ${target}` : linkName(target)}
-    notes={() => (typeof target === 'number' ? brokerMenuNotes(model.current, target) : [])}
+    notes={() => (typeof target === 'number' ? brokerLossImpactLines(model.current, target) : [])}
     {items}
     {anchor}
     bind:open={isMenuOpen}

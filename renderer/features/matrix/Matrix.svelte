@@ -13,9 +13,9 @@
   import { formatCount } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
-  import { overscanRows, scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
+  import { overscanRows, scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { buildBrokerMenu, brokerMenuNotes } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, brokerLossImpactLines } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -30,7 +30,7 @@
 
   const brokers = $derived(model.current.brokers);
   const quorum = $derived(model.current.facts.quorum);
-  const inWords = $derived(describeQuorum(model.current.facts));
+  const quorumText = $derived(describeQuorum(model.current.facts));
   const columnCount = $derived(brokers.length + 5);
   const shape = $derived(matrixStructureKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
@@ -59,16 +59,18 @@
   // The height of the viewport. It starts as a low estimate, so that the first render builds few rows. The measured
   // height replaces it before the first paint.
   let viewHeight = $state(innerHeight * 0.5);
-  let beyond = $state(0);
-  $effect(() => deferRendering(() => (beyond = overscanRows)));
+  let renderedOverscanRows = $state(0);
+  $effect(() => deferRendering(() => (renderedOverscanRows = overscanRows)));
   let viewWidth = $state(innerWidth);
-  const visible = $derived(visibleRowWindow(scrollTop, viewHeight - headHeight, rowHeight, rows.length, beyond));
+  const visible = $derived(
+    visibleRowWindow(scrollTop, viewHeight - headHeight, rowHeight, rows.length, renderedOverscanRows),
+  );
 
   const columns = $derived(
     `minmax(100px, 0.6fr) 48px repeat(${brokers.length}, minmax(${brokerWidth}px, 1fr)) 62px 74px 48px`,
   );
   /** Sum of the minimum column widths. In a narrower view, the header and rows scroll horizontally together. */
-  const leastWidth = $derived(100 + 48 + brokers.length * brokerWidth + 62 + 74 + 48);
+  const gridWidthMin = $derived(100 + 48 + brokers.length * brokerWidth + 62 + 74 + 48);
 
   let activeRow = $state(0);
   let activeColumn = $state(0);
@@ -104,7 +106,7 @@
     event.preventDefault();
     act();
     activeRow = Math.max(0, Math.min(rows.length - 1, activeRow));
-    const top = scrollToRow(activeRow, scrollTop, viewHeight, rowHeight, headHeight);
+    const top = scrollTopToRevealRow(activeRow, scrollTop, viewHeight, rowHeight, headHeight);
     if (top !== null) scroller?.scrollTo({ top });
   }
 
@@ -132,7 +134,7 @@
     menuOpen = true;
   }
 
-  const menuNotes = (): readonly string[] => (menuFor ? brokerMenuNotes(model.current, menuFor.brokerId) : []);
+  const menuNotes = (): readonly string[] => (menuFor ? brokerLossImpactLines(model.current, menuFor.brokerId) : []);
   const menuItems = $derived.by((): readonly MenuItem[] => {
     if (!menuFor) return [];
     const { topic, partition: number, brokerId } = menuFor;
@@ -159,13 +161,13 @@
 
 <div
   class="matrix"
-  class:wide={leastWidth > viewWidth}
+  class:wide={gridWidthMin > viewWidth}
   bind:this={scroller}
   {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   style:--matrix-columns={columns}
   style:--matrix-view-width="{viewWidth}px"
-  style:--matrix-least-width="{leastWidth}px"
+  style:--matrix-least-width="{gridWidthMin}px"
   style:--matrix-cards-height="{cardsHeight}px"
 >
   <div
@@ -191,7 +193,7 @@
           <div role="columnheader" aria-colindex={index + 3} class="card">
             <BrokerCard
               {broker}
-              controller={quorum.leaderId === broker.id ? `Active controller${inWords.epoch}` : null}
+              controller={quorum.leaderId === broker.id ? `Active controller${quorumText.epoch}` : null}
             />
           </div>
         {/each}
@@ -216,11 +218,12 @@
           aria-colindex={1}
           aria-colspan={2}
           class="quorum-title"
-          data-tip="Metadata quorum: {inWords.leader}{inWords.epoch}{inWords.isLeaderless
+          data-tip="Metadata quorum: {quorumText.leader}{quorumText.epoch}{quorumText.isLeaderless
             ? '&#10;Metadata cannot change'
             : ''}&#10;Committed up to {formatCount(quorum.highWatermark)}"
         >
-          Quorum {#if quorum.leaderId === null}<span class:no-leader={inWords.isLeaderless}>{inWords.leader}</span>{/if}
+          Quorum {#if quorum.leaderId === null}<span class:no-leader={quorumText.isLeaderless}>{quorumText.leader}</span
+            >{/if}
         </div>
         {#each brokers as broker, index (broker.id)}
           {@const node = quorum.nodes.find((other) => other.id === broker.id)}

@@ -17,10 +17,10 @@
    * Whether hidden internal topics were left out of the search. The "Under-replicated" and "No leader" filters always
    * include internal topics.
    */
-  const leavesOut = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
+  const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(
     model.current.topics
-      .filter(({ internal }) => !internal || !leavesOut)
+      .filter(({ internal }) => !internal || !excludesInternal)
       .reduce((sum, { topic }) => sum + (model.current.partitions.get(topic)?.length ?? 0), 0),
   );
   const narrowed = $derived(filter !== '' || condition !== 'all');
@@ -30,7 +30,7 @@
   {#if narrowed && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>
-      Searched {plural(searchedCount, 'partition')}{leavesOut ? '; internal topics are hidden' : ''}.
+      Searched {plural(searchedCount, 'partition')}{excludesInternal ? '; internal topics are hidden' : ''}.
     </p>
     <div class="buttons">
       <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all partitions</Button>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
   import {
-    isOffline,
+    hasNoLeaderInMetadata,
     isUnderReplicated,
     preferredLeader,
     refusesWrites,
@@ -37,14 +37,14 @@
   role="row"
   aria-rowindex={rowIndex}
   class="row"
-  class:leaderless={isOffline(partition)}
+  class:leaderless={hasNoLeaderInMetadata(partition)}
   style:top="{top}px"
   data-partition={name}
 >
   <div
     role="rowheader"
     aria-colindex={1}
-    aria-label="{name}{isOffline(partition) ? ', no leader' : ''}"
+    aria-label="{name}{hasNoLeaderInMetadata(partition) ? ', no leader' : ''}"
     id={cellId(0)}
     class="name"
     class:active={activeColumn === 0}
@@ -53,7 +53,7 @@
       : `Partition epoch ${partition.partitionEpoch}, `}log start {formatCount(partition.logStartOffset)}"
   >
     {partition.partition}
-    {#if isOffline(partition)}<span class="note">no leader</span>{/if}
+    {#if hasNoLeaderInMetadata(partition)}<span class="note">no leader</span>{/if}
   </div>
   <div
     role="gridcell"

@@ -31,7 +31,7 @@
   const { partition, replica, id, active, columnIndex, preferred, frozen, onopen }: Props = $props();
 
   const model = getModel();
-  const isElsewhere = $derived(model.current.facts.external !== null);
+  const isExternal = $derived(model.current.facts.external !== null);
   const kind = $derived.by(() => {
     if (replica.state === 'offline') return partition.leader === replica.brokerId ? 'dead-leader' : 'offline';
     if (replica.state === 'lagging' && partition.move?.adding.includes(replica.brokerId)) return 'copying';
@@ -54,12 +54,12 @@
    * Whether the replica's log is longer than the leader's. This can happen if the replica has diverged and has not
    * truncated its log yet.
    */
-  const isAhead = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
+  const isAhead = $derived(!isExternal && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
       `${partition.topic}-${partition.partition} on broker ${replica.brokerId}: ${statusStyle.word}${preferred ? ', preferred leader' : ''}`,
       statusStyle.meaning,
-      isElsewhere && replica.state !== 'leader'
+      isExternal && replica.state !== 'leader'
         ? 'Kafka does not report followers’ log ends to clients'
         : `Log end ${formatCount(replica.logEndOffset)} · high watermark ${formatCount(replica.highWatermark)}`,
       behind === null
@@ -70,7 +70,7 @@
             ? 'Longer than the leader’s log: any diverged records will be truncated'
             : 'Caught up with the leader',
       replica.sizeBytes === null ? '' : `${formatBytes(replica.sizeBytes)} on disk`,
-      isElsewhere ? 'As reported to clients, at the last poll' : 'Sampled from the broker’s own report',
+      isExternal ? 'As reported to clients, at the last poll' : 'Sampled from the broker’s own report',
     ]
       .filter(Boolean)
       .join('\n'),

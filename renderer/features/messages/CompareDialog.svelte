@@ -5,7 +5,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { displayHeaderName } from '../../../main/core/header-name.ts';
   import { prettyPrintIfJson } from '../../../main/serde/decoders/decoders.ts';
-  import { type KeyOrValue, readHeader, decodedDisplayText, timestampText } from './message-parts.ts';
+  import { type KeyOrValue, decodeHeaderValue, decodedDisplayText, timestampText } from './message-parts.ts';
   import { diffLines, comparedLinesMax } from './line-diff.ts';
 
   type Props = {
@@ -26,7 +26,7 @@
     [
       'Headers',
       message.headers
-        .map((header) => `${displayHeaderName(header.key)}=${readHeader(header.value) ?? 'null'}`)
+        .map((header) => `${displayHeaderName(header.key)}=${decodeHeaderValue(header.value) ?? 'null'}`)
         .join(', ') || 'none',
     ],
     ['Value', formatBytes(message.valueBytes)],

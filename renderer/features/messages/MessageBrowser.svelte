@@ -10,7 +10,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
   import { plural, pluralEstimate } from '../../text/format.ts';
-  import { zoneName } from '../../text/time-zone.ts';
+  import { selectedTimeZoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -37,7 +37,7 @@
   import QueriesMenu from './browsing/QueriesMenu.svelte';
   import TopicFields from './browsing/TopicFields.svelte';
   import ReadNotices from './ReadNotices.svelte';
-  import { unfinishedWorkOf } from './unfinished-work.ts';
+  import { getTopicDraftAndScroll } from './unfinished-work.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
@@ -45,7 +45,7 @@
   const model = getModel();
   const lastCount = 200;
   /** The number of newest offsets that a search covers at first. "Search further back" multiplies the range by ten. */
-  const searchedFirst = 100_000;
+  const initialSearchOffsets = 100_000;
   const queryDebounceMs = 250;
   const openedMs = Date.now();
 
@@ -58,7 +58,7 @@
   const offset = $derived(Number(router.query('offset')) || 0);
   /** The start time. The URL stores it in UTC, so that links work across time zones. It defaults to one hour ago. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
-  const back = $derived(Number(router.query('back')) || searchedFirst);
+  const back = $derived(Number(router.query('back')) || initialSearchOffsets);
   const count = $derived(Math.min(messagesKeptMax, Number(router.query('count')) || lastCount));
   const partition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
   const text = $derived(router.query('text'));
@@ -87,9 +87,9 @@
   }
 
   let queryBar = $state<{ clear(): void }>();
-  let again = $state(0);
+  let reloadCount = $state(0);
   const searching = $derived(text !== '' || expression !== '');
-  const question = $derived.by((): FeedQuery => {
+  const feedQuery = $derived.by((): FeedQuery => {
     const from: FeedStart =
       begin === 'oldest' || begin === 'latest'
         ? { kind: begin }
@@ -109,23 +109,25 @@
       text,
       expression,
       control,
-      timeZone: expression === '' ? undefined : zoneName(),
+      timeZone: expression === '' ? undefined : selectedTimeZoneName(),
       decoders,
     };
   });
-  untrack(() => feed.recall(question));
+  untrack(() => feed.recall(feedQuery));
   /**
    * The query as JSON, so that an equal query does not restart the read. A restart would drop live rows, end a pause
    * and repeat a search.
    */
-  const serializedQuestion = $derived(JSON.stringify(question));
+  const serializedQuery = $derived(JSON.stringify(feedQuery));
 
   // Reading `topic` once is enough, because the component is recreated for each topic.
-  const work = untrack(() => unfinishedWorkOf(screen, topic));
+  const work = untrack(() => getTopicDraftAndScroll(screen, topic));
   /**
    * The scroll position saved when the user last left this list. A live view ignores it and shows the newest messages.
    */
-  const left = untrack(() => (begin !== 'live' && work.scrolled?.query === serializedQuestion ? work.scrolled : null));
+  const savedScroll = untrack(() =>
+    begin !== 'live' && work.scrolled?.query === serializedQuery ? work.scrolled : null,
+  );
   let lastSeen: MessageView | undefined;
   let place: TableScrollAnchor | null = null;
   onDestroy(() => {
@@ -134,12 +136,16 @@
     work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
   });
   $effect(() => {
-    void [serializedQuestion, again];
-    const requested = untrack(() => question);
+    void [serializedQuery, reloadCount];
+    const requested = untrack(() => feedQuery);
     // Debounce typing, but apply other changes immediately.
     const typing = untrack(() => feed.question !== null && feed.question.text !== requested.text);
     const timer = setTimeout(
-      () => void feed.ask(requested, ...(feed.question === null ? [selectedPosition(), left?.lastShown ?? null] : [])),
+      () =>
+        void feed.ask(
+          requested,
+          ...(feed.question === null ? [selectedPosition(), savedScroll?.lastShown ?? null] : []),
+        ),
       typing ? queryDebounceMs : 0,
     );
     return () => clearTimeout(timer);
@@ -162,7 +168,7 @@
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
-    if (begin !== 'live') again += 1;
+    if (begin !== 'live') reloadCount += 1;
   }
   /** The number of older offsets that the "Newest" view did not read. It is 0 for other start positions. */
   const leftOut = $derived.by(() => {
@@ -208,7 +214,7 @@
    * Loads messages in full, because the list truncates large ones. On failure, shows a notice and returns an empty
    * list.
    */
-  async function whole(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
+  async function loadInFull(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
     try {
       return await Promise.all(
         messages.map((message) => loadFullMessage(cluster.bridge, { topic, decoders }, message)),
@@ -219,7 +225,7 @@
     }
   }
   async function produceAgain(message: MessageView): Promise<void> {
-    const [read] = await whole([message]);
+    const [read] = await loadInFull([message]);
     if (read === undefined) return;
     // Resolves a schema, or returns null on failure. The form then shows and sends the original bytes.
     const find = (part: KeyOrValue, reference: number | string) =>
@@ -231,7 +237,7 @@
     produceOpen = true;
   }
   async function compare(): Promise<void> {
-    const [one, other] = await whole(chosen);
+    const [one, other] = await loadInFull(chosen);
     if (one === undefined || other === undefined) return;
     pair = [one, other];
     compareOpen = true;
@@ -297,7 +303,7 @@
   {/each}
 </QueryBar>
 {#if begin === 'latest'}<LatestNotice {feed} newer={feed.behind(ends)} />{/if}
-<ReadNotices {feed} {searching} onagain={() => (again += 1)} />
+<ReadNotices {feed} {searching} onagain={() => (reloadCount += 1)} />
 <SplitPane
   label="Size of the message panel"
   bind:size
@@ -314,7 +320,7 @@
       {newestFirst}
       onmark={mark}
       onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
-      returnTo={left?.query === serializedQuestion ? left.place : null}
+      returnTo={savedScroll?.query === serializedQuery ? savedScroll.place : null}
       onplace={(scrolledTo) => (place = scrolledTo)}
     >
       {#snippet empty()}
@@ -337,7 +343,7 @@
       live={begin === 'live'}
       {searching}
       {waiting}
-      onagain={() => (again += 1)}
+      onagain={() => (reloadCount += 1)}
       older={begin === 'last' ? leftOut + feed.older : null}
       onolder={rows.length < messagesKeptMax && (feed.older > 0 || (leftOut > 0 && !searching)) ? showOlder : undefined}
       onfurther={searching && leftOut > 0 && rows.length > 0 ? searchFurtherBack : undefined}

@@ -19,7 +19,7 @@
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
   import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
-  import { readHeader, decodedDisplayText, timestampText, utcText } from './message-parts.ts';
+  import { decodeHeaderValue, decodedDisplayText, timestampText, utcText } from './message-parts.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   type Props = {
@@ -42,12 +42,12 @@
    */
   const coloredTokensMax = 2_000;
   /** A message whose key and value together exceed this many bytes is loaded only when the user clicks "Load all". */
-  const loadedAtOnceMax = 1024 * 1024;
+  const autoLoadBytesMax = 1024 * 1024;
   const full = new RequestState<MessageView>();
   const shown = $derived(full.value ?? message);
   const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, { topic, decoders }, message));
   untrack(() => {
-    if (!message.isWhole && message.keyBytes + message.valueBytes <= loadedAtOnceMax) void load();
+    if (!message.isWhole && message.keyBytes + message.valueBytes <= autoLoadBytesMax) void load();
   });
   const part = $derived(tab === 'key' ? shown.key : shown.value);
   const partBytes = $derived(tab === 'key' ? shown.keyBytes : shown.valueBytes);
@@ -160,7 +160,7 @@
         <KeyValueList
           entries={shown.headers.map((header, index) => ({
             key: `${index + 1}. ${displayHeaderName(header.key)}`,
-            value: readHeader(header.value) ?? 'null',
+            value: decodeHeaderValue(header.value) ?? 'null',
             mono: true,
           }))}
         />

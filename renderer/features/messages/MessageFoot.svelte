@@ -4,7 +4,7 @@
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
-  import { computeSearchedRange } from './searched-range.ts';
+  import { describeSearchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
 
   type Props = {
@@ -22,7 +22,7 @@
     onnewest: (() => void) | undefined;
   };
   const { feed, live, searching, waiting, older, onolder, onagain, onfurther, onnewest }: Props = $props();
-  const partitionsWithout = (some: readonly number[]): string =>
+  const formatPartitionList = (some: readonly number[]): string =>
     some.length > 6
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
@@ -36,11 +36,11 @@
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
   /** True until the first records have been scanned. The footer then shows only "Reading…". */
-  const isFirst = $derived(feed.loading && !live && feed.scanned === 0);
+  const isAwaitingFirstResponse = $derived(feed.loading && !live && feed.scanned === 0);
   /**
    * True if the read failed and the list is empty. The footer then hides its counts, which may be from an earlier read.
    */
-  const isUnread = $derived(feed.refusal !== null && feed.messages.length === 0);
+  const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.question?.from.kind === 'latest');
 </script>
 
@@ -48,25 +48,29 @@
   <!-- Screen readers should not announce the constantly changing counts of a live view. -->
   <div class="words" role="status" aria-live={live ? 'off' : 'polite'}>
     <span
-      >{isFirst ? 'Reading…' : isUnread ? 'Not read' : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
+      >{isAwaitingFirstResponse
+        ? 'Reading…'
+        : hasReadFailed
+          ? 'Not read'
+          : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
     >
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
-    {#if feed.bounds.length > 0 && !isFirst && !isUnread}
+    {#if feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed}
       <span
         class="truncate"
         data-tip="{formatCount(feed.scanned)} records{isPerKey ? '' : `, ${formatBytes(feed.scannedBytes)}`} scanned"
-        >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${computeSearchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
+        >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${describeSearchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
           newest; {formatCount(older)} older offsets not shown{:else}all of them{/if}</span
       >
     {/if}
-    {#if searching && !isPerKey && !isFirst && !isUnread}<span
+    {#if searching && !isPerKey && !isAwaitingFirstResponse && !hasReadFailed}<span
         >{formatCount(feed.messages.length + feed.older + feed.dropped)} of {formatCount(feed.scanned)} scanned match</span
       >{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
     {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
       >{/if}
     {#if feed.unanswered.length > 0}<span class="lost"
-        >{partitionsWithout(feed.unanswered)} not read: no leader responds</span
+        >{formatPartitionList(feed.unanswered)} not read: no leader responds</span
       >{/if}
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span
@@ -74,13 +78,13 @@
     {#if live}
       <span class={feed.paused ? 'degraded' : 'ok'}>{feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}</span
       >
-    {:else if feed.loading && !isFirst}<span>reading…</span>{/if}
+    {:else if feed.loading && !isAwaitingFirstResponse}<span>reading…</span>{/if}
   </div>
   {#if onnewest}<Button size="small" onclick={onnewest}>Jump to newest</Button>{/if}
   {#if onolder && !feed.loading}<Button size="small" onclick={onolder}>Show older</Button>{/if}
   {#if onfurther && !feed.loading}<Button size="small" onclick={onfurther}>Search further back</Button>{/if}
   {#if feed.loading && !live}<Button size="small" onclick={() => feed.stop()}>Stop</Button>{/if}
-  {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !isUnread && feed.positions.length > 0}
+  {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !hasReadFailed && feed.positions.length > 0}
     <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
   {#if !live}<Button size="small" look="quiet" onclick={onagain}

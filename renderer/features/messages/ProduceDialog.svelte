@@ -42,7 +42,7 @@
     type PartDraft,
     type RecordDraft,
   } from './record-draft.ts';
-  import { unfinishedWorkOf } from './unfinished-work.ts';
+  import { getTopicDraftAndScroll } from './unfinished-work.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
@@ -64,7 +64,7 @@
     chosePlain = { key: false, value: false };
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
-      textsAtRest = texts;
+      baselineTexts = texts;
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
     });
   });
@@ -76,9 +76,9 @@
    * The form's texts when it was opened or last sent. Once the texts differ from this value, the form is kept as a
    * draft.
    */
-  let textsAtRest = '';
+  let baselineTexts = '';
   $effect(() => {
-    if (open && texts !== textsAtRest) unfinishedWorkOf(screen, topic).draft = form;
+    if (open && texts !== baselineTexts) getTopicDraftAndScroll(screen, topic).draft = form;
   });
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
@@ -151,7 +151,7 @@
   }
 
   /** Switches to a saved schema that the user chose, replacing any registry schema. */
-  async function useOwn(part: 'key' | 'value', saved: SavedSchema): Promise<void> {
+  async function selectSavedSchema(part: 'key' | 'value', saved: SavedSchema): Promise<void> {
     try {
       form[part].schema = await SchemaWriter.loadOwn(saved);
       form[part].message = saved.message;
@@ -169,7 +169,7 @@
   }
   function usePasted(name: string): void {
     const saved = schemas.list.find((one) => one.name === name);
-    if (saved !== undefined) void useOwn(pasteFor, saved);
+    if (saved !== undefined) void selectSavedSchema(pasteFor, saved);
   }
 
   const encoders: readonly { readonly value: EncoderName; readonly label: string }[] = [
@@ -180,11 +180,11 @@
     { value: 'int64', label: 'Long' },
   ];
 
-  const isUnwritten = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
+  const isMissingJson = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
   /** Returns the error from encoding a key, value or header value, or null if there is none. */
   function problemOf(part: PartDraft): string | null {
-    if (part.isNull || isTooLargeToEdit(part) || isUnwritten(part)) return null;
+    if (part.isNull || isTooLargeToEdit(part) || isMissingJson(part)) return null;
     try {
       encodePartDraft(part);
       return null;
@@ -199,7 +199,7 @@
    * The partition that the key hashes to, computed as in the Java client. Null if the key is null or cannot be encoded.
    */
   const keyPartition = $derived.by((): number | null => {
-    if (form.key.isNull || keyProblem !== null || isUnwritten(form.key)) return null;
+    if (form.key.isNull || keyProblem !== null || isMissingJson(form.key)) return null;
     const { bytes } = encodePart(form.key);
     return bytes === null ? null : partitionOfKey(bytes, partitionCount);
   });
@@ -233,11 +233,11 @@
   /** Whether the schema id goes into a payload prefix or a header. One choice applies to both key and value. */
   const naming = $derived((form.value.schema === null ? form.key : form.value).naming);
   const canUseHeader = $derived([form.key, form.value].some((part) => part.schema?.schema.guid));
-  function nameIn(place: SchemaIdLocation): void {
+  function setSchemaIdLocation(place: SchemaIdLocation): void {
     form.key.naming = place;
     form.value.naming = place;
   }
-  const isNamedByHeader = ({ isNull, schema, naming }: PartDraft): boolean =>
+  const hasSchemaHeader = ({ isNull, schema, naming }: PartDraft): boolean =>
     !isNull && schema !== null && naming === 'header';
 
   async function produce(): Promise<void> {
@@ -259,8 +259,8 @@
       response.baseOffset === null
         ? `Sent to partition ${response.partition}. With acks=0 brokers do not confirm it.`
         : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
-    textsAtRest = sent;
-    if (texts === sent) unfinishedWorkOf(screen, topic).draft = null;
+    baselineTexts = sent;
+    if (texts === sent) getTopicDraftAndScroll(screen, topic).draft = null;
     onproduced();
   }
 </script>
@@ -284,8 +284,8 @@
     close="Close"
     disabled={readingFile ||
       (lookup === 'running' && plainByDefault.length > 0) ||
-      isUnwritten(form.key) ||
-      isUnwritten(form.value) ||
+      isMissingJson(form.key) ||
+      isMissingJson(form.value) ||
       valueProblem !== null ||
       keyProblem !== null ||
       headerProblem !== undefined}
@@ -327,7 +327,7 @@
             subjects={choices.key}
             onschema={(subject) => void useSchema('key', subject)}
             own={schemas.list}
-            onown={(schema) => void useOwn('key', schema)}
+            onown={(schema) => void selectSavedSchema('key', schema)}
             onpaste={() => paste('key')}
             onplain={() => (chosePlain.key = true)}
           />
@@ -365,7 +365,7 @@
             subjects={choices.value}
             onschema={(subject) => void useSchema('value', subject)}
             own={schemas.list}
-            onown={(schema) => void useOwn('value', schema)}
+            onown={(schema) => void selectSavedSchema('value', schema)}
             onpaste={() => paste('value')}
             onplain={() => (chosePlain.value = true)}
           /></label
@@ -395,7 +395,7 @@
       <legend>Headers</legend>
       {#each form.headers as header, index (index)}
         {#if header.names}
-          {#if isNamedByHeader(form[header.names])}
+          {#if hasSchemaHeader(form[header.names])}
             <p class="header caption">
               <span class="mono">{header.key}</span> names the schema of the {header.names}
             </p>
@@ -457,7 +457,8 @@
             <select
               {...props}
               value={naming}
-              onchange={({ currentTarget }) => nameIn(currentTarget.value === 'header' ? 'header' : 'bytes')}
+              onchange={({ currentTarget }) =>
+                setSchemaIdLocation(currentTarget.value === 'header' ? 'header' : 'bytes')}
             >
               <option value="bytes">in the payload prefix</option>
               <option value="header">in a header</option>

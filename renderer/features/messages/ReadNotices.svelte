@@ -19,11 +19,11 @@
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
   // A message whose schema lookup failed. It is requested again periodically, to detect when the registry is back. A
   // live view is never polled, because reloading the list would drop its rows.
-  const waiting = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
+  const messageAwaitingSchema = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
-    if (waiting === undefined || feed.question === null) return;
+    if (messageAwaitingSchema === undefined || feed.question === null) return;
     const { topic, decoders } = feed.question;
-    const input = { topic, partition: waiting.partition, offset: waiting.offset, decoders };
+    const input = { topic, partition: messageAwaitingSchema.partition, offset: messageAwaitingSchema.offset, decoders };
     let isActive = true;
     const check = async (): Promise<void> => {
       // Ignore errors and check again later. The notice already reports that the lookup failed.

@@ -3,14 +3,18 @@
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
-  import { readText } from '../../text/read-text.ts';
+  import { readFileAsText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import { schemaTextMax } from '../../../main/contract/endpoints/messages.ts';
-  import { checkSchema, type SavedSchema, savedKindLabels } from '../../../main/serde/decoders/schema-decoders.ts';
+  import {
+    checkSchema,
+    type SavedSchema,
+    savedSchemaKindLabels,
+  } from '../../../main/serde/decoders/schema-decoders.ts';
   import { detectSchemaLanguage } from '../../../main/serde/schemas/schema-files.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: (name: string) => void } = $props();
@@ -34,7 +38,7 @@
     if (!file) return;
     refusedFile = file.size > schemaTextMax ? file.name : null;
     if (refusedFile !== null) return;
-    text = await readText(file);
+    text = await readFileAsText(file);
     kind = detectSchemaLanguage(file.name, text);
     if (name === '') name = file.name.replace(/\.(avsc|proto|json|txt)$/i, '').replaceAll(/[^\w.-]/g, '-');
   }
@@ -68,7 +72,7 @@
         {#each schemas.list as schema (schema.name)}
           <li>
             <span class="name truncate">{schema.name}</span>
-            <span class="caption">{savedKindLabels[schema.kind]}</span>
+            <span class="caption">{savedSchemaKindLabels[schema.kind]}</span>
             <span class="space"></span>
             <Button size="small" onclick={() => edit(schema)}>Edit {schema.name}</Button>
             <Button size="small" look="quiet" onclick={() => schemas.remove(schema.name)}>Remove {schema.name}</Button>

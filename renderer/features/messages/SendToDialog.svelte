@@ -65,7 +65,7 @@
   let target = $state('');
   let samePartition = $state(false);
   let keepTime = $state(true);
-  let keepPlace = $state(true);
+  let addsOriginHeaders = $state(true);
   let running = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly ProducedRecord[]>([]);
   /** The target topic and cluster of the last send. */
@@ -112,7 +112,7 @@
       target,
       samePartition,
       sameTimestamp: keepTime,
-      origin: keepPlace,
+      origin: addsOriginHeaders,
       masking,
       registersSchemas,
     });
@@ -196,8 +196,8 @@
       </Field>
       <Switch
         label="Original topic, partition, offset and time as headers"
-        checked={keepPlace}
-        onchange={(on) => (keepPlace = on)}
+        checked={addsOriginHeaders}
+        onchange={(on) => (addsOriginHeaders = on)}
       />
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
       <Switch label="Keep the partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { diffLines, comparedLinesMax } from './line-diff.ts';
 
-const told = (left: string, right: string): readonly string[] =>
+const diffOf = (left: string, right: string): readonly string[] =>
   diffLines(left, right).lines.map(({ side, text }) => `${side} ${text}`);
 
 test('lists common and differing lines in order', () => {
-  expect(told('a\nb\nc', 'a\nx\nc')).toEqual(['both a', 'left b', 'right x', 'both c']);
-  expect(told('a\na', 'a')).toEqual(['both a', 'left a']);
+  expect(diffOf('a\nb\nc', 'a\nx\nc')).toEqual(['both a', 'left b', 'right x', 'both c']);
+  expect(diffOf('a\na', 'a')).toEqual(['both a', 'left a']);
 });
 
 test('finds a difference far into a long text', () => {

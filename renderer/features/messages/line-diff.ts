@@ -17,7 +17,7 @@ export type LineDiffResult = {
  */
 export const comparedLinesMax = 1_000;
 /** The number of context lines around the differences. */
-const aroundMax = 100;
+const contextLinesMax = 100;
 
 export function diffLines(left: string, right: string): LineDiffResult {
   const [one, other] = [left.split('\n'), right.split('\n')];
@@ -30,8 +30,8 @@ export function diffLines(left: string, right: string): LineDiffResult {
   const both = (from: number, to: number): readonly DiffLine[] =>
     one.slice(from, to).map((text) => ({ side: 'both', text }));
   const isWhole = Math.max(between(one).length, between(other).length) <= comparedLinesMax;
-  const before = Math.max(0, head - aroundMax);
-  const after = isWhole ? Math.max(0, tail - aroundMax) : 0;
+  const before = Math.max(0, head - contextLinesMax);
+  const after = isWhole ? Math.max(0, tail - contextLinesMax) : 0;
   const differing = diffBetween(between(one).slice(0, comparedLinesMax), between(other).slice(0, comparedLinesMax));
   const end = isWhole ? both(one.length - tail, one.length - after) : [];
   return { before, after, isWhole, lines: [...both(before, head), ...differing, ...end] };

@@ -85,7 +85,7 @@ export class MessageFeed {
   question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
   readonly #responses: ResponseCache;
-  #number = 0;
+  #generation = 0;
   #until: readonly PartitionOffset[] = [];
   /** The result of the last backward search, kept so that "Search further back" can continue from it. */
   #newestState: NewestMessagesState | null = null;
@@ -99,8 +99,10 @@ export class MessageFeed {
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
   recall(question: FeedQuery): void {
-    const begin = isPage(question) ? this.#responses.last('messages.positions', beginningOf(question)) : null;
-    const input = begin && readingOf(question, begin.positions, endOf(question, begin.bounds));
+    const begin = isCacheable(question)
+      ? this.#responses.last('messages.positions', buildPositionsRequest(question))
+      : null;
+    const input = begin && buildReadRequest(question, begin.positions, endOf(question, begin.bounds));
     const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
     const messages = known?.messages.toSorted(compareByTimestamp) ?? [];
     this.messages = question.from.kind === 'last' ? messages.slice(-question.from.count) : messages;
@@ -113,14 +115,14 @@ export class MessageFeed {
    * read keeps loading pages until it has passed the `wanted` offsets.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
-    const number = ++this.#number;
+    const number = ++this.#generation;
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
     this.#newestState = null;
     this.stopped = false;
     if (known !== null && question.from.kind === 'last') {
       this.loading = true;
-      return this.#newest(number, question, question.from, known);
+      return this.#readNewest(number, question, question.from, known);
     }
     this.recall(question);
     this.scanned = 0;
@@ -138,17 +140,17 @@ export class MessageFeed {
     this.unanswered = [];
     this.paused = false;
     this.loading = true;
-    if (question.from.kind === 'last') return this.#newest(number, question, question.from);
+    if (question.from.kind === 'last') return this.#readNewest(number, question, question.from);
     try {
-      const begin = await this.#responses.request('messages.positions', beginningOf(question));
-      if (number !== this.#number) return;
+      const begin = await this.#responses.request('messages.positions', buildPositionsRequest(question));
+      if (number !== this.#generation) return;
       this.positions = begin.positions;
       this.started = begin.positions;
       this.bounds = begin.bounds;
       this.unanswered = begin.unanswered;
       this.#until = endOf(question, begin.bounds);
     } catch (error) {
-      if (number !== this.#number) return;
+      if (number !== this.#generation) return;
       this.messages = [];
       this.refusal = toRefusal(error);
       this.loading = false;
@@ -159,7 +161,7 @@ export class MessageFeed {
     else {
       await this.more();
       for (const position of wanted) {
-        if (position !== null && number === this.#number) await this.#moreUntil(position);
+        if (position !== null && number === this.#generation) await this.#moreUntil(position);
       }
     }
   }
@@ -178,7 +180,7 @@ export class MessageFeed {
       for (let hasMoved = true; hasMoved && !this.atEnd; publish()) {
         const state = { positions: scan.unfinished, heldKeyIds: scan.heldKeyIds };
         const step = await this.#bridge.request('messages.latest', { ...input, ...state });
-        if (number !== this.#number) return;
+        if (number !== this.#generation) return;
         hasMoved = scan.apply(step);
         this.bounds = mergeBounds(this.bounds, step.bounds);
         this.problems = step.problems;
@@ -189,13 +191,13 @@ export class MessageFeed {
         this.undecoded = mergeUndecodedCounts(this.undecoded, step.undecoded);
       }
     } catch (error) {
-      if (number === this.#number) this.refusal = toRefusal(error);
+      if (number === this.#generation) this.refusal = toRefusal(error);
     } finally {
-      if (number === this.#number) this.loading = false;
+      if (number === this.#generation) this.loading = false;
     }
   }
 
-  async #newest(
+  async #readNewest(
     number: number,
     question: FeedQuery,
     from: FeedStart & { readonly kind: 'last' },
@@ -205,23 +207,23 @@ export class MessageFeed {
       count: from.count,
       backMax: from.back ?? Infinity,
       positions: (count) => {
-        const input = { ...beginningOf(question), from: { kind: 'last', count } } as const;
-        return isPage(question)
+        const input = { ...buildPositionsRequest(question), from: { kind: 'last', count } } as const;
+        return isCacheable(question)
           ? this.#responses.request('messages.positions', input)
           : this.#bridge.request('messages.positions', input);
       },
       read: (positions, until) => {
-        const input = { ...readingOf(question, positions, until), limit: limitOf(question), waitMs: 0 };
-        return isPage(question)
+        const input = { ...buildReadRequest(question, positions, until), limit: limitOf(question), waitMs: 0 };
+        return isCacheable(question)
           ? this.#responses.request('messages.read', input)
           : this.#bridge.request('messages.read', input);
       },
     } satisfies NewestMessagesQuery;
     try {
       for await (const state of readNewestMessages(newest, known)) {
-        if (number !== this.#number) return;
+        if (number !== this.#generation) return;
         // Keep showing the cached messages until the new result is complete.
-        if (this.#isFromCache && isPage(question) && !state.isDone) continue;
+        if (this.#isFromCache && isCacheable(question) && !state.isDone) continue;
         this.#isFromCache = false;
         this.messages = state.messages;
         this.bounds = state.bounds;
@@ -240,28 +242,28 @@ export class MessageFeed {
         if (state.isDone) this.#newestState = state;
       }
     } catch (error) {
-      if (number !== this.#number) return;
+      if (number !== this.#generation) return;
       this.messages = [];
       this.refusal = toRefusal(error);
     } finally {
-      if (number === this.#number) this.loading = false;
+      if (number === this.#generation) this.loading = false;
     }
   }
 
   /** Reads until a page is full or the end is reached. A large search may take several requests. */
   async more(): Promise<void> {
-    const number = this.#number;
+    const number = this.#generation;
     this.loading = true;
     this.stopped = false;
     const count = (): number => (this.#isFromCache ? 0 : this.messages.length);
     const wanted = count() + pageSize;
     try {
-      while (number === this.#number && !this.atEnd && count() < wanted) {
+      while (number === this.#generation && !this.atEnd && count() < wanted) {
         const progress = await this.#read(number, wanted - count(), 0);
         if (!progress) break;
       }
     } finally {
-      if (number === this.#number) this.loading = false;
+      if (number === this.#generation) this.loading = false;
     }
   }
 
@@ -270,24 +272,24 @@ export class MessageFeed {
    * user returns to the list.
    */
   async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
-    const number = this.#number;
+    const number = this.#generation;
     const isBefore = (): boolean => this.positions.some((one) => one.partition === partition && one.offset <= offset);
     let count = -1;
-    while (number === this.#number && !this.atEnd && isBefore() && count < this.messages.length) {
+    while (number === this.#generation && !this.atEnd && isBefore() && count < this.messages.length) {
       count = this.messages.length;
       if (count < messagesKeptMax) await this.more();
     }
   }
 
   stop(): void {
-    this.#number += 1;
+    this.#generation += 1;
     this.stopped = this.loading;
     this.loading = false;
   }
 
   togglePause(): void {
     this.paused = !this.paused;
-    if (!this.paused && this.question?.live) void this.#follow(++this.#number);
+    if (!this.paused && this.question?.live) void this.#follow(++this.#generation);
   }
 
   /** Returns the number of unread offsets up to `ends`, summed over all partitions. */
@@ -300,22 +302,22 @@ export class MessageFeed {
 
   async #follow(number: number): Promise<void> {
     this.loading = false;
-    while (number === this.#number && !this.paused) {
-      if (this.unanswered.length > 0) await this.#findAgain(number);
-      const answered = await this.#read(number, pageSize, liveWaitMs);
-      if (!answered && number === this.#number) await new Promise((resolve) => setTimeout(resolve, retryMs));
+    while (number === this.#generation && !this.paused) {
+      if (this.unanswered.length > 0) await this.#retryLeaderlessPartitions(number);
+      const succeeded = await this.#read(number, pageSize, liveWaitMs);
+      if (!succeeded && number === this.#generation) await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
   }
 
   /**
    * Retries the partitions whose leaders did not respond. Those that respond now are followed from their current end.
    */
-  async #findAgain(number: number): Promise<void> {
+  async #retryLeaderlessPartitions(number: number): Promise<void> {
     const { question } = this;
     if (question === null) return;
-    const input = { ...beginningOf(question), partitions: [...this.unanswered] };
+    const input = { ...buildPositionsRequest(question), partitions: [...this.unanswered] };
     const found = await this.#bridge.request('messages.positions', input).catch(() => null);
-    if (found === null || number !== this.#number) return;
+    if (found === null || number !== this.#generation) return;
     this.positions = [...this.positions, ...found.positions];
     this.bounds = mergeBounds(this.bounds, found.bounds);
     this.unanswered = found.unanswered;
@@ -328,17 +330,17 @@ export class MessageFeed {
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { question } = this;
     if (question === null) return false;
-    const input = { ...readingOf(question, this.positions, this.#until), limit, waitMs };
+    const input = { ...buildReadRequest(question, this.positions, this.#until), limit, waitMs };
     try {
       // Cache only the first page of an unfiltered view. That page is shown immediately when the user returns to the
       // topic.
-      const isFirst = this.positions === this.started && isPage(question);
+      const isFirst = this.positions === this.started && isCacheable(question);
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
       // Discard the response if another read has started or the view is paused. Resuming requests the same records
       // again.
-      if (number !== this.#number || this.paused) return true;
+      if (number !== this.#generation || this.paused) return true;
       const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = response.positions;
       if (response.bounds.length > 0) this.bounds = mergeBounds(this.bounds, response.bounds);
@@ -356,7 +358,7 @@ export class MessageFeed {
       this.#add(response.messages);
       return question.live || moved || response.atEnd;
     } catch (error) {
-      if (number !== this.#number) return false;
+      if (number !== this.#generation) return false;
       if (this.#isFromCache) this.messages = [];
       this.refusal = toRefusal(error);
       return false;
@@ -379,7 +381,7 @@ function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }
 
-const isPage = ({ live, from, text, expression }: FeedQuery): boolean =>
+const isCacheable = ({ live, from, text, expression }: FeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 
 /**
@@ -388,7 +390,7 @@ const isPage = ({ live, from, text, expression }: FeedQuery): boolean =>
  */
 const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
-function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
+function buildPositionsRequest({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
   if (from.kind === 'latest') return { topic, partitions, from: { kind: 'oldest' }, isolation };
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
@@ -401,7 +403,7 @@ function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonl
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }
 
-function readingOf(
+function buildReadRequest(
   { topic, isolation, text, expression, timeZone, control, decoders }: FeedQuery,
   positions: readonly PartitionOffset[],
   until: readonly PartitionOffset[],

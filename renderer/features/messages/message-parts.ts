@@ -43,7 +43,7 @@ export function cellText(decoded: DecodedView): string {
   return /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text;
 }
 
-export function readHeader(encoded: string | null): string | null {
+export function decodeHeaderValue(encoded: string | null): string | null {
   return encoded === null ? null : decodeAs(decodeBase64(encoded), 'auto').text;
 }
 

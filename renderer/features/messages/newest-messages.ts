@@ -76,7 +76,7 @@ export async function* readNewestMessages(
   };
   for (;;) {
     const until = state.started;
-    const from = earlier(begin.positions, until);
+    const from = clampPositions(begin.positions, until);
     let positions = from;
     for (let atEnd = false; !atEnd;) {
       const response = await query.read(positions, until);
@@ -115,7 +115,10 @@ export async function* readNewestMessages(
  * Clamps each start position to `until`, where the already scanned range begins. Positions are counted back from the
  * log end, so new writes can push them into that range.
  */
-function earlier(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): readonly PartitionOffset[] {
+function clampPositions(
+  positions: readonly PartitionOffset[],
+  until: readonly PartitionOffset[],
+): readonly PartitionOffset[] {
   const found = new Map(positions.map(({ partition, offset }) => [partition, offset]));
   return until.map(({ partition, offset }) => ({
     partition,

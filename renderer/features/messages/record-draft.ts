@@ -3,7 +3,7 @@
 
 import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
 import { decodeAs, encodeAs, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
-import { schemaHeaders } from '../../../main/serde/decoders/schema-reference.ts';
+import { schemaHeaderNames } from '../../../main/serde/decoders/schema-reference.ts';
 import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
 import type { EncodedPart, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
 
@@ -120,18 +120,18 @@ export function encodePart(part: PartDraft): EncodedPart {
   if (isNull) return { bytes: null, header: null };
   if (given?.text === null) return given;
   const isShownAsGiven = given?.encoder === encoder && given.schema === schema && given.message === message;
-  if (given !== null && isShownAsGiven && withPlainEnds(text) === withPlainEnds(given.text)) {
+  if (given !== null && isShownAsGiven && normalizeLineEndings(text) === normalizeLineEndings(given.text)) {
     return schema === null || naming === given.naming ? given : schema.named(given.payload, message, naming);
   }
   if (schema !== null) return schema.named(schema.payloadOf(text, message), message, naming);
   if (given === null) return { bytes: encodeAs(text, encoder), header: null };
   // The editor normalizes line endings to \n, so restore CRLF if the original used it throughout.
-  const hadWindowsEnds = /\r\n/.test(given.text) && !/[^\r]\n/.test(given.text);
-  const typed = hadWindowsEnds ? withPlainEnds(text).replaceAll('\n', '\r\n') : text;
+  const usedCrlf = /\r\n/.test(given.text) && !/[^\r]\n/.test(given.text);
+  const typed = usedCrlf ? normalizeLineEndings(text).replaceAll('\n', '\r\n') : text;
   return { bytes: encodeAs(typed, encoder), header: null };
 }
 
-function withPlainEnds(text: string): string {
+function normalizeLineEndings(text: string): string {
   return text.replace(/\r\n?/g, '\n');
 }
 
@@ -146,7 +146,7 @@ export function buildRecordHeaders(
   const placed = new Set(headers.map(({ names }) => names));
   const naming = (part: 'key' | 'value') => {
     const { header } = named[part];
-    return header === null ? [] : [{ key: schemaHeaders[part], value: header }];
+    return header === null ? [] : [{ key: schemaHeaderNames[part], value: header }];
   };
   return [
     ...headers

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { computeSearchedRange } from './searched-range.ts';
+import { describeSearchedRange } from './searched-range.ts';
 
 const bound = (partition: number, logStartOffset: number, endOffset: number) => ({
   partition,
@@ -8,7 +8,7 @@ const bound = (partition: number, logStartOffset: number, endOffset: number) => 
 });
 
 test('describes a single partition by its offset range', () => {
-  const text = computeSearchedRange(
+  const text = describeSearchedRange(
     [{ partition: 2, offset: 10 }],
     [{ partition: 2, offset: 1500 }],
     [bound(2, 5, 4000)],
@@ -26,9 +26,9 @@ test('describes several partitions by the number of searched and skipped offsets
     { partition: 0, offset: 100 },
     { partition: 1, offset: 150 },
   ];
-  expect(computeSearchedRange(started, now, bounds)).toBe('180 of 300 offsets, leaving out 20 older and 100 newer');
+  expect(describeSearchedRange(started, now, bounds)).toBe('180 of 300 offsets, leaving out 20 older and 100 newer');
   expect(
-    computeSearchedRange(
+    describeSearchedRange(
       [],
       [
         { partition: 0, offset: 100 },

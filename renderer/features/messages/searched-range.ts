@@ -4,7 +4,7 @@
 import type { PartitionBounds, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { formatCount } from '../../text/format.ts';
 
-export function computeSearchedRange(
+export function describeSearchedRange(
   started: readonly PartitionOffset[],
   positions: readonly PartitionOffset[],
   bounds: readonly PartitionBounds[],

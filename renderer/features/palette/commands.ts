@@ -53,14 +53,14 @@ export function buildPaletteCommands(page: Page, model: ClusterModel | null, nam
   if (model === null || named === null) return everywhere;
   return [
     ...everywhere,
-    ...partCommands(page),
+    ...screenSectionCommands(page),
     ...brokerCommands(page, model),
     ...clusterCommands(page, model),
     ...viewCommands(page, model),
     ...topicCommands(page, named),
     ...leaderCommands(page, named),
     ...drillCommands(page),
-    ...placeCommands(page, named),
+    ...groupAndBrokerCommands(page, named),
   ];
 }
 
@@ -77,7 +77,7 @@ function screenCommands({ router }: Page): PaletteCommand[] {
   }));
 }
 
-function partCommands({ router }: Page): PaletteCommand[] {
+function screenSectionCommands({ router }: Page): PaletteCommand[] {
   return screens.flatMap(({ name, icon, parts = [] }) =>
     parts.map(({ label, hint, words = '', path = [], query = {} }): PaletteCommand => ({
       id: `part-${label}`,
@@ -115,7 +115,7 @@ function keysCommand({ screen }: Page): PaletteCommand {
 }
 
 /** Commands that open a group, a group's offset reset dialog, or a broker. */
-function placeCommands({ router }: Page, model: ClusterModel): PaletteCommand[] {
+function groupAndBrokerCommands({ router }: Page, model: ClusterModel): PaletteCommand[] {
   const resets = model.groups.slice(0, topicCommandsMax).map((group): PaletteCommand => ({
     id: `reset-${group.groupId}`,
     group: 'Groups',
@@ -200,7 +200,7 @@ function clusterCommands({ actions, notices, screen, router }: Page, model: Clus
       run: () => (screen.createTopicOpen = true),
     },
     ...(model.facts.external === null
-      ? [addBrokerCommand(screen), ...breakCommands(router), ...workloadCommands(actions, workload)]
+      ? [addBrokerCommand(screen), ...faultCommands(router), ...workloadCommands(actions, workload)]
       : []),
     {
       id: 'copy-bootstrap',
@@ -251,7 +251,7 @@ function workloadCommands(actions: Page['actions'], workload: WorkloadView): Pal
   ];
 }
 
-function breakCommands(router: Page['router']): PaletteCommand[] {
+function faultCommands(router: Page['router']): PaletteCommand[] {
   return [
     {
       id: 'network',

@@ -19,13 +19,13 @@ export function filterModelByName(model: ClusterModel, typed: string, max: numbe
     names.length === 0 ? words.some((word) => name.includes(word)) : names.every((word) => name.includes(word));
   // Also match each word without its numeric suffix, because `orders-3` may mean a partition of `orders`.
   const parts = names.map((word) => word.replace(/-\d+$/, ''));
-  const mayBeMeant = (name: string): boolean => parts.every((word) => name.includes(word));
+  const matchesWithoutSuffix = (name: string): boolean => parts.every((word) => name.includes(word));
   const ranked = <Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly Item[] => {
     const [named, others]: [Item[], Item[]] = [[], []];
     for (const item of items) {
       const name = nameOf(item).toLowerCase();
       if (isNamed(name)) named.push(item);
-      else if (mayBeMeant(name)) others.push(item);
+      else if (matchesWithoutSuffix(name)) others.push(item);
     }
     return [...named, ...others];
   };

@@ -36,7 +36,7 @@
     isFollowed?: boolean;
   };
   const { view, isFollowed = false }: Props = $props();
-  const followedEveryMs = 2000;
+  const refreshIntervalMs = 2000;
   const { cluster } = getPage();
   const hourMs = 3_600_000;
   const horizons = [
@@ -101,7 +101,7 @@
     if (!isFollowed) return;
     const timer = setInterval(() => {
       if (!listed.loading && !preview.loading) void load();
-    }, followedEveryMs);
+    }, refreshIntervalMs);
     return () => clearInterval(timer);
   });
 
@@ -175,7 +175,7 @@
     },
   ]);
 
-  const fateWords: Readonly<Record<CompactionPreviewRecord['fate'], string>> = {
+  const compactionOutcomeLabels: Readonly<Record<CompactionPreviewRecord['fate'], string>> = {
     stays: 'stays',
     superseded: 'removed',
     tombstone: 'tombstone, kept for now',
@@ -222,7 +222,8 @@
       id: 'fate',
       label: isCompacted ? 'A cleaning now' : 'With compaction',
       width: 178,
-      text: (row) => `${fateWords[row.fate]}${row.by === null ? '' : `: ${formatCount(row.by)} is newer`}`,
+      text: (row) =>
+        `${compactionOutcomeLabels[row.fate]}${row.by === null ? '' : `: ${formatCount(row.by)} is newer`}`,
     },
     {
       id: 'horizon',

@@ -16,7 +16,7 @@ const pointersMax = 120;
 
 /** Returns the lines for offset index entries, which store their file position directly. */
 export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
-  return thinned(entries).map(({ item, share }) => ({
+  return downsample(entries).map(({ item, share }) => ({
     at: share,
     to: logBytes === 0 ? 0 : Math.min(1, item.position / logBytes),
     offset: item.offset,
@@ -34,7 +34,7 @@ export function timeIndexPointers(
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },
 ): readonly IndexPointer[] {
-  return thinned(timeEntries).map(({ item, share }) => ({
+  return downsample(timeEntries).map(({ item, share }) => ({
     at: share,
     to: offsetPositionFraction(item.offset, entries, segment),
     offset: item.offset,
@@ -66,7 +66,7 @@ export function offsetPositionFraction(
   return Math.min(1, position / segment.logBytes);
 }
 
-function thinned<Item>(items: readonly Item[]): readonly { readonly item: Item; readonly share: number }[] {
+function downsample<Item>(items: readonly Item[]): readonly { readonly item: Item; readonly share: number }[] {
   const step = Math.max(1, Math.ceil(items.length / pointersMax));
   return items.flatMap((item, index) =>
     index % step === 0 || index === items.length - 1 ? [{ item, share: (index + 0.5) / items.length }] : [],

@@ -29,7 +29,7 @@
         .map((step) => ({ ...step, tried: tried.filter(({ result }) => result.moment.api === step.api) })),
     })),
   );
-  const looks = {
+  const outcomeStyles = {
     sound: { shape: 'disc', tone: 'ok' },
     broken: { shape: 'cross', tone: 'lost' },
     'not reached': { shape: 'ring', tone: 'muted' },
@@ -38,7 +38,7 @@
 </script>
 
 {#snippet mark({ index, result }: Tried)}
-  {@const look = looks[result.outcome]}
+  {@const look = outcomeStyles[result.outcome]}
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}

@@ -155,7 +155,7 @@ const spreadMax = 0.35;
 /**
  * The fraction by which a preset must beat the others to be marked as the best. A smaller lead may be due to chance.
  */
-const leadMin = 0.1;
+const winningMarginMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
 export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): string | null {
@@ -171,7 +171,7 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
 
 /**
  * Returns the presets with the best value in a row. A winner's worst round must beat every other preset's best round by
- * more than `leadMin`. The set is empty if there is no such winner, if all presets tie, or if the row is not ranked.
+ * more than `winningMarginMin`. The set is empty if there is no such winner, if all presets tie, or if the row is not ranked.
  */
 export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
@@ -189,7 +189,7 @@ export function findBestPresets(row: MetricRow, results: readonly PresetBenchmar
   const winners = values.filter(({ value }) => row.text(sign * value) === bestText);
   const others = values.filter((each) => !winners.includes(each));
   const isClose = ({ low }: { readonly low: number }): boolean =>
-    others.some(({ high }) => high + leadMin * Math.abs(high) >= low);
+    others.some(({ high }) => high + winningMarginMin * Math.abs(high) >= low);
   if (others.length === 0 || winners.some(isClose)) return new Set();
   return new Set(winners.map(({ preset }) => preset));
 }

@@ -13,7 +13,7 @@
   import { type Election, groupEventsIntoElections } from './election-ladder.ts';
   import ElectionLadder from './ElectionLadder.svelte';
 
-  const { cluster, router, actions: verbs } = getPage();
+  const { cluster, router, actions: clusterActions } = getPage();
   const model = getModel();
   const older = new RequestState<readonly JournalEvent[]>();
   $effect(() => void older.load(cluster.bridge.request('quorum.events', {})));
@@ -67,7 +67,7 @@
     Kill the active controller to see one: the others ask for votes, and the journal keeps every message.
     {#snippet actions()}
       {#if leaderId !== null}
-        <Button look="primary" onclick={() => void verbs.broker('kill', leaderId)}
+        <Button look="primary" onclick={() => void clusterActions.broker('kill', leaderId)}
           >Kill the controller, broker {leaderId}</Button
         >
       {/if}

@@ -27,7 +27,7 @@
   );
   // Whether to show the countdown to an election. It is hidden while a leader is running, because every fetch resets
   // it.
-  const pressing = $derived.by(() => {
+  const showsCountdown = $derived.by(() => {
     const { leaderId } = model.current.facts.quorum;
     const leader = model.current.brokers.find((broker) => broker.id === leaderId);
     return leaderId === null || (leader !== undefined && leader.process !== 'running');
@@ -58,7 +58,7 @@
   <span class="role truncate">{roleStyle.word}</span>
   <EpochMark epoch={node.epoch} />
   <span class="space"></span>
-  {#if deadlineMs !== null && pressing}
+  {#if deadlineMs !== null && showsCountdown}
     <span class="deadline" class:soon={deadlineMs < 200}
       >{roomy ? 'election in ' : 'in '}{formatDuration(deadlineMs)}</span
     >

@@ -54,7 +54,7 @@
   const longest = $derived(Math.max(1, ...quorum.nodes.map((node) => node.logEndOffset)));
   /** The logs differ only in their last few records, so the bar shows just the last 60 offsets. */
   const barFrom = $derived(Math.max(0, longest - 60));
-  const place = (offset: number): number => (Math.max(0, offset - barFrom) / Math.max(1, longest - barFrom)) * 100;
+  const barPercent = (offset: number): number => (Math.max(0, offset - barFrom) / Math.max(1, longest - barFrom)) * 100;
 </script>
 
 <div class="nodes">
@@ -96,8 +96,8 @@
           <td>
             {#if row.node}
               <span class="bar" aria-hidden="true">
-                <i class="uncommitted" style:width="{place(row.node.logEndOffset)}%"></i>
-                <i class="committed" style:width="{place(row.committed ?? 0)}%"></i>
+                <i class="uncommitted" style:width="{barPercent(row.node.logEndOffset)}%"></i>
+                <i class="committed" style:width="{barPercent(row.committed ?? 0)}%"></i>
               </span>
             {/if}
           </td>

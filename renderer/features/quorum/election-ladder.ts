@@ -60,7 +60,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const atMs = eventTimeMs(event);
     let current = elections.at(-1);
     const isCandidacy = step.shape.type === 'state' && step.shape.look === 'stands';
-    const isOver = current !== undefined && current.winner !== null && (isCandidacy || !belongs(event, current.epoch));
+    const isOver =
+      current !== undefined && current.winner !== null && (isCandidacy || !belongsToElection(event, current.epoch));
     if (current === undefined || isOver || atMs - current.lastMs > quietMs) {
       current = { steps: [], epoch: 0, beganEpoch: null, winner: null, followed: null, wonMs: null, lastMs: atMs };
       elections.push(current);
@@ -97,7 +98,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
 /**
  * Whether an event belongs to the election that was won in `epoch`, such as a vote response that arrives after the win.
  */
-function belongs({ entry }: JournalEvent, epoch: number): boolean {
+function belongsToElection({ entry }: JournalEvent, epoch: number): boolean {
   return 'epoch' in entry && entry.epoch <= epoch;
 }
 

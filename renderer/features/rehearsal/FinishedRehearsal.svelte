@@ -12,13 +12,13 @@
 
   const { run }: { run: DrillRunRecord } = $props();
 
-  let soughtMs = $state<number | null>(null);
+  let seekPositionMs = $state<number | null>(null);
   /**
    * The replay position. It starts at the end of the last step, so that the diagram shows the cluster during the
    * measured outage.
    */
-  const atMs = $derived(soughtMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
-  const onseek = (ms: number): void => void (soughtMs = Math.max(0, Math.round(ms)));
+  const atMs = $derived(seekPositionMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
+  const onseek = (ms: number): void => void (seekPositionMs = Math.max(0, Math.round(ms)));
 </script>
 
 <div class="run" data-testid="rehearsal">

@@ -6,7 +6,7 @@
   import type { RehearsalResult } from '../../../main/contract/rehearsal-result.ts';
   import {
     buildComparisonRows,
-    describeCarryOver,
+    describeProductionRelevance,
     describeCloneDifferences,
     describeRehearsalScope,
   } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
@@ -34,7 +34,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="soft">{describeRehearsalScope(result)} {describeCarryOver(result)}</p>
+  <p class="soft">{describeRehearsalScope(result)} {describeProductionRelevance(result)}</p>
   {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
   {#if notes.length > 0}
     <details open={result.differences.length > 0 || result.isIncomplete === true}>

@@ -26,7 +26,7 @@
 
   const faultsOffered = 8;
   /** After both clients recover, extend the time axis by this fraction of the recovery time. */
-  const afterwards = 0.15;
+  const trailingFraction = 0.15;
   const spanMsMin = 1000;
   const pushMs = 200;
   const reportDelayMs = 800;
@@ -59,7 +59,7 @@
   /** The time range runs until shortly after both clients have recovered. */
   const span = $derived.by(() => {
     const ends = outages.map((outage) => (outage === null ? fromMs : (outage.toMs ?? nowMs)));
-    const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + afterwards);
+    const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);
     return { fromMs, toMs: Math.max(fromMs + spanMsMin, Math.min(nowMs, fromMs + tookMs)) };
   });
   const behaviors = $derived(own.map((each, index) => analyzeClient(each, span, outages[index] ?? null)));

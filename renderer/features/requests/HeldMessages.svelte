@@ -72,8 +72,8 @@
    * Waits for a release, drop or cancellation, then focuses the section. The clicked button is removed, so focus would
    * otherwise be lost.
    */
-  async function decide(fate: Promise<void>): Promise<void> {
-    await fate;
+  async function decide(pendingAction: Promise<void>): Promise<void> {
+    await pendingAction;
     region?.focus();
   }
   const heldMs = ({ held }: Caught): number => Math.max(0, cluster.engineNowMs - held.sinceWallMs);

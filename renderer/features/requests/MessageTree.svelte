@@ -2,7 +2,7 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
-  import { scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
+  import { scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { buildFieldRows, type FieldRow } from './message-rows.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
@@ -34,7 +34,7 @@
   function goTo(index: number): void {
     active = Math.max(0, Math.min(rows.length - 1, index));
     onpoint(rows[active]?.field ?? null);
-    const top = scrollToRow(active, scrollTop, viewHeight, rowHeight, 0);
+    const top = scrollTopToRevealRow(active, scrollTop, viewHeight, rowHeight, 0);
     if (top !== null) scroller?.scrollTo({ top });
   }
 

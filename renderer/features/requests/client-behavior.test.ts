@@ -18,11 +18,11 @@ const throughElection = [
   request(8, 1400, { brokerId: 3 }),
 ];
 const span = { fromMs: 1000, toMs: 1500 };
-const conduct = (requests: readonly RequestView[], { fromMs, toMs }: TimeRange) =>
+const behaviorOf = (requests: readonly RequestView[], { fromMs, toMs }: TimeRange) =>
   analyzeClient(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
 
 test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {
-  expect(conduct(throughElection, span)).toMatchObject({
+  expect(behaviorOf(throughElection, span)).toMatchObject({
     requests: 7,
     failed: 2,
     errors: [
@@ -39,7 +39,7 @@ test("measures a client's attempts, back-off, stale metadata time and outage dur
 });
 
 test('lists the steps from the first failure to the first success, merging repeated ones', () => {
-  const { steps } = conduct(throughElection, span);
+  const { steps } = behaviorOf(throughElection, span);
   expect(steps.map(({ api, brokerId, outcome, count }) => `${api} ${brokerId} ${outcome} ${count}`)).toEqual([
     'Produce 1 never answered 1',
     'Metadata 2 ok 1',
@@ -57,7 +57,7 @@ test('the timeline draws a failure on top of a success, and draws an in-flight r
     request(2, 0),
     request(3, 900, { state: 'under way' }),
   ];
-  const [work] = conduct(requests, { fromMs: 0, toMs: 1000 }).lanes;
+  const [work] = behaviorOf(requests, { fromMs: 0, toMs: 1000 }).lanes;
   expect(work?.name).toBe('Produce');
   expect(work?.marks).toEqual([
     { from: 0, to: 5 / 400, state: 'failed' },
@@ -70,11 +70,14 @@ test('findOutage treats a long silence of a busy client as an outage, even witho
   const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
   const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];
   expect(findOutage(requests, 100, 1500)).toEqual({ fromMs: 190, toMs: 1110 });
-  expect(conduct(requests, { fromMs: 100, toMs: 1500 }).steps.map(({ api }) => api)).toEqual(['Metadata', 'Produce']);
+  expect(behaviorOf(requests, { fromMs: 100, toMs: 1500 }).steps.map(({ api }) => api)).toEqual([
+    'Metadata',
+    'Produce',
+  ]);
 });
 
 test('reports no retries or steps when nothing failed', () => {
-  const calm = conduct([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
+  const calm = behaviorOf([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
   expect(calm).toMatchObject({ failed: 0, retries: 0, pauseMs: null, staleMs: null, steps: [], gap: { ms: 60 } });
 });
 

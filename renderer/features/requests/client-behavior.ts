@@ -45,7 +45,7 @@ export type ClientBehavior = {
    */
   readonly staleMs: number | null;
   /**
-   * The longest time without a successful request of the client's main API (see `workApis`). Null if the client neither
+   * The longest time without a successful request of the client's main API (see `mainApiCandidates`). Null if the client neither
    * produces nor fetches.
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
@@ -55,10 +55,10 @@ export type ClientBehavior = {
 };
 
 /** A client's main API is the first of these that it uses. */
-const workApis = ['Produce', 'Fetch', 'ShareFetch'];
+const mainApiCandidates = ['Produce', 'Fetch', 'ShareFetch'];
 export const recoveryStepsMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
-const places = 400;
+const timelineSlots = 400;
 /**
  * The minimum gap between successful requests that counts as an outage. The gap must also be at least
  * `silencePausesMin` times the median gap.
@@ -120,7 +120,7 @@ export function findOutage(requests: readonly RequestView[], fromMs: number, now
 }
 
 function mainApiOf(requests: readonly RequestView[]): string | null {
-  return workApis.find((api) => requests.some((each) => each.api === api)) ?? null;
+  return mainApiCandidates.find((api) => requests.some((each) => each.api === api)) ?? null;
 }
 
 function isDuring(request: RequestView, { fromMs, toMs }: ClientOutage): boolean {
@@ -212,21 +212,21 @@ function lanesOf(requests: readonly RequestView[], work: string | null, span: Ti
 
 /** Converts requests to bars, merging adjacent ones. A failure takes precedence over a success in the same slot. */
 function marksOf(requests: readonly RequestView[], { fromMs, toMs }: TimeRange): readonly TimelineBar[] {
-  const states = new Array<TimelineBar['state'] | null>(places).fill(null);
-  const placeOf = (ms: number): number =>
-    Math.max(0, Math.min(places - 1, Math.floor(((ms - fromMs) / Math.max(1, toMs - fromMs)) * places)));
+  const states = new Array<TimelineBar['state'] | null>(timelineSlots).fill(null);
+  const slotOf = (ms: number): number =>
+    Math.max(0, Math.min(timelineSlots - 1, Math.floor(((ms - fromMs) / Math.max(1, toMs - fromMs)) * timelineSlots)));
   for (const request of requests) {
     const state = isFailed(request) ? 'failed' : request.state === 'under way' ? 'open' : 'ok';
-    const end = placeOf(state === 'open' ? toMs : endOf(request));
-    for (let at = placeOf(request.wallMs); at <= end; at++) if (states[at] !== 'failed') states[at] = state;
+    const end = slotOf(state === 'open' ? toMs : endOf(request));
+    for (let at = slotOf(request.wallMs); at <= end; at++) if (states[at] !== 'failed') states[at] = state;
   }
   const marks: TimelineBar[] = [];
   for (const [at, state] of states.entries()) {
     if (state === null) continue;
     const last = marks.at(-1);
-    const to = (at + 1) / places;
+    const to = (at + 1) / timelineSlots;
     if (last?.state === state && states[at - 1] === state) marks[marks.length - 1] = { ...last, to };
-    else marks.push({ from: at / places, to, state });
+    else marks.push({ from: at / timelineSlots, to, state });
   }
   return marks;
 }

@@ -64,7 +64,7 @@ const clients: EffectsByApi = {
   ],
 };
 
-const anything = ['It waits for its request timeout, then closes the connection and retries.'] as const;
+const defaultEffect = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
 /** The APIs that the Hold dialog offers for brokers and for clients. */
 export const holdableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
@@ -72,7 +72,7 @@ export const holdableClientApis = Object.keys(clients).sort();
 
 export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HeldMessageEffect {
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
-  const [says, limit = null] = effects[api] ?? anything;
+  const [says, limit = null] = effects[api] ?? defaultEffect;
   return {
     says: message === 'answer' ? `The request succeeded, but the sender has not been told. ${says}` : says,
     limit,

@@ -40,17 +40,17 @@ export type FrameBytes = {
  */
 export function rebuildFrameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
   const kept = decodeBase64(bytes);
-  const whole = new Uint8Array(Math.min(size, bytesMax));
+  const frameBytes = new Uint8Array(Math.min(size, bytesMax));
   const missing: { readonly from: number; readonly to: number }[] = [];
   let at = 0;
   let taken = 0;
   for (let index = 0; index <= gaps.length; index += 2) {
     const gap = gaps[index] ?? size;
     const piece = kept.subarray(taken, taken + gap - at);
-    if (at < whole.length) whole.set(piece.subarray(0, whole.length - at), at);
+    if (at < frameBytes.length) frameBytes.set(piece.subarray(0, frameBytes.length - at), at);
     taken += gap - at;
     at = gap + (gaps[index + 1] ?? 0);
     if (at > gap) missing.push({ from: gap, to: at });
   }
-  return { bytes: whole, isMissing: (place) => missing.some(({ from, to }) => place >= from && place < to) };
+  return { bytes: frameBytes, isMissing: (place) => missing.some(({ from, to }) => place >= from && place < to) };
 }

@@ -26,7 +26,7 @@
     if (!(await set(select.value, isKnown ? before : ''))) select.value = before;
   }
 
-  async function takenBack(named: string): Promise<string> {
+  async function describeRemovedOverride(named: string): Promise<string> {
     const rows = await cluster.bridge.request('schemas.rows', { subjects: [named] }).catch(() => []);
     return compatibilityOverrideRemovedText(named, rows[0] ?? null);
   }
@@ -42,7 +42,7 @@
       await cluster.bridge.request('schemas.setLevel', { subject, level: named });
       const back = before === '' ? null : { label: `Back to ${before}`, run: () => void set(before, '') };
       notices.done(
-        subject !== null && named === null ? await takenBack(subject) : `${what} is ${named} now.`,
+        subject !== null && named === null ? await describeRemovedOverride(subject) : `${what} is ${named} now.`,
         back,
         `level ${what}`,
       );

@@ -48,7 +48,7 @@
   );
   let check = $state.raw<SchemaCheckResult | null>(null);
   /** The error if the compatibility check itself failed, or null. */
-  let unchecked = $state.raw<ErrorResponse | null>(null);
+  let checkError = $state.raw<ErrorResponse | null>(null);
   let checkedAgain = $state(0);
 
   // Remembers the unsent draft. Its key includes the subject's latest version, so a draft of an older version is not
@@ -88,13 +88,13 @@
     const requested = input;
     void checkedAgain;
     check = null;
-    unchecked = null;
+    checkError = null;
     if (requested === null) return;
     let ended = false;
     const timer = setTimeout(() => {
       cluster.bridge.request('schemas.check', requested).then(
-        (answer) => ended || (check = answer),
-        (error: unknown) => ended || (unchecked = toRefusal(error)),
+        (response) => ended || (check = response),
+        (error: unknown) => ended || (checkError = toRefusal(error)),
       );
     }, checkAfterMs);
     return () => {
@@ -164,7 +164,7 @@
           placeholder="customer.proto = customer.proto 1"></textarea>
       {/snippet}
     </Field>
-    {#if unchecked}<RefusalBox refusal={unchecked} onretry={() => (checkedAgain += 1)} />{/if}
+    {#if checkError}<RefusalBox refusal={checkError} onretry={() => (checkedAgain += 1)} />{/if}
     <div class="verdict" role="status">
       {#if check?.problem}
         <p class="lost">{check.problem}</p>

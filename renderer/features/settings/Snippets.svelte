@@ -3,7 +3,7 @@
   import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+  import { generateProducerSnippet, snippetLanguages } from './client-snippets.ts';
   import { generateConsumerSnippet } from './consumer-snippets.ts';
   import { registrySnippetOptions } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -28,8 +28,8 @@
   const topic = $derived(topics.find((each) => each === chosen('topic')) ?? topics[0] ?? 'orders');
   const facts = $derived(model.current.facts);
   /** True if there is only one listener to connect to: the cluster is external, or its plaintext port is closed. */
-  const isOnly = $derived(facts.external !== null || facts.secured?.isOnlyWay === true);
-  const secured = $derived(isOnly || chosen('listener') === 'secured' ? facts.secured : null);
+  const hasSingleListener = $derived(facts.external !== null || facts.secured?.isOnlyWay === true);
+  const secured = $derived(hasSingleListener || chosen('listener') === 'secured' ? facts.secured : null);
   const role = $derived(chosen('role') === 'consumer' ? 'consumer' : 'producer');
   const code = $derived.by(() => {
     if (language === undefined) return '';
@@ -40,7 +40,7 @@
       registry: registrySnippetOptions(facts, secured),
     };
     if (role === 'consumer') return generateConsumerSnippet(language.id, options);
-    return preset ? generateClientSnippet(language.id, { ...options, preset }) : '';
+    return preset ? generateProducerSnippet(language.id, { ...options, preset }) : '';
   });
 </script>
 
@@ -60,7 +60,7 @@
     choices={snippetLanguages.map(({ id, label }) => ({ value: id, label }))}
     onchange={(id) => onchoose({ language: id })}
   />
-  {#if facts.secured !== null && !isOnly}
+  {#if facts.secured !== null && !hasSingleListener}
     <Segmented
       label="Listener"
       value={secured === null ? 'plaintext' : 'secured'}

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ClientLogin } from '../../../main/contract/client-logins.ts';
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
-import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+import { generateProducerSnippet, snippetLanguages } from './client-snippets.ts';
 import { generateConsumerSnippet } from './consumer-snippets.ts';
 import { registrySnippetOptions } from './registry-snippets.ts';
 
@@ -51,39 +51,39 @@ it('both producer and consumer snippets warn that kafkajs cannot read lz4 withou
   expect(generateConsumerSnippet('node', subject)).toMatch(/^\/\/ .*lz4/m);
   const gzip = { ...subject, preset: preset({ ...settings, 'compression.type': 'gzip' }) };
   for (const id of ['java', 'python', 'go', 'kcat', 'properties'] as const) {
-    expect(generateClientSnippet(id, subject), id).toMatch(/kafkajs.*lz4/);
-    expect(generateClientSnippet(id, gzip), id).not.toContain('kafkajs');
+    expect(generateProducerSnippet(id, subject), id).toMatch(/kafkajs.*lz4/);
+    expect(generateProducerSnippet(id, gzip), id).not.toContain('kafkajs');
   }
 });
 
 it('every snippet contains the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {
-    const code = generateClientSnippet(id, subject);
+    const code = generateProducerSnippet(id, subject);
     expect(code, id).toContain('127.0.0.1:19092');
     if (id !== 'properties') expect(code, id).toContain('orders');
   }
 });
 
 it("translates settings to each library's names and units", () => {
-  expect(generateClientSnippet('java', subject)).toContain('settings.put("batch.size", "65536");');
-  expect(generateClientSnippet('go', subject)).toContain('kgo.AllISRAcks()');
-  expect(generateClientSnippet('node', subject)).toContain('acks: -1');
-  expect(generateClientSnippet('python', subject)).toContain('"enable.idempotence": True');
+  expect(generateProducerSnippet('java', subject)).toContain('settings.put("batch.size", "65536");');
+  expect(generateProducerSnippet('go', subject)).toContain('kgo.AllISRAcks()');
+  expect(generateProducerSnippet('node', subject)).toContain('acks: -1');
+  expect(generateProducerSnippet('python', subject)).toContain('"enable.idempotence": True');
   // librdkafka rejects unknown setting names.
-  expect(generateClientSnippet('kcat', subject)).not.toContain('buffer.memory');
+  expect(generateProducerSnippet('kcat', subject)).not.toContain('buffer.memory');
 });
 
 it('configures librdkafka clients to partition keys as the Java client does', () => {
-  expect(generateClientSnippet('python', subject)).toContain('"partitioner": "murmur2_random",');
-  expect(generateClientSnippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
-  expect(generateClientSnippet('java', subject)).not.toContain('partitioner');
+  expect(generateProducerSnippet('python', subject)).toContain('"partitioner": "murmur2_random",');
+  expect(generateProducerSnippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
+  expect(generateProducerSnippet('java', subject)).not.toContain('partitioner');
 });
 
 it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   const leaderOnly = { ...subject, preset: preset({ ...settings, acks: '1' }) };
   for (const { id } of snippetLanguages) {
-    expect(generateClientSnippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
-    expect(generateClientSnippet(id, leaderOnly), id).not.toContain('min.insync.replicas');
+    expect(generateProducerSnippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
+    expect(generateProducerSnippet(id, leaderOnly), id).not.toContain('min.insync.replicas');
   }
 });
 
@@ -92,8 +92,8 @@ it('the Go snippet for an unsafe preset disables idempotence, which franz-go ena
     ...subject,
     preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),
   };
-  expect(generateClientSnippet('go', unsafe)).toContain('kgo.DisableIdempotentWrite()');
-  expect(generateClientSnippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
+  expect(generateProducerSnippet('go', unsafe)).toContain('kgo.DisableIdempotentWrite()');
+  expect(generateProducerSnippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
 });
 
 it('configures TLS and SASL for every library', () => {
@@ -110,19 +110,19 @@ it('configures TLS and SASL for every library', () => {
   });
   const secured = { ...subject, security };
   for (const { id } of snippetLanguages) {
-    const code = generateClientSnippet(id, secured);
+    const code = generateProducerSnippet(id, secured);
     expect(code, id).toContain('/tls/ca.pem');
     expect(code, id).toContain('/tls/client-client.pem');
     expect(code, id).toContain('alice');
     expect(code, id).toContain('PASSWORD');
   }
-  expect(generateClientSnippet('properties', secured)).toContain('ssl.truststore.type=PEM');
-  expect(generateClientSnippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
-  expect(generateClientSnippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(1);
+  expect(generateProducerSnippet('properties', secured)).toContain('ssl.truststore.type=PEM');
+  expect(generateProducerSnippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
+  expect(generateProducerSnippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(1);
 });
 
 it('the kcat producer snippet has only the produce command', () => {
-  expect(generateClientSnippet('kcat', subject).match(/^kcat .*/gm)).toEqual([expect.stringContaining(' -P ')]);
+  expect(generateProducerSnippet('kcat', subject).match(/^kcat .*/gm)).toEqual([expect.stringContaining(' -P ')]);
 });
 
 it('omits the client certificate if the listener does not request one', () => {
@@ -136,7 +136,7 @@ it('omits the client certificate if the listener does not request one', () => {
     tls,
   });
   for (const { id } of snippetLanguages) {
-    const code = generateClientSnippet(id, { ...subject, security });
+    const code = generateProducerSnippet(id, { ...subject, security });
     expect(code, id).toContain('/tls/ca.pem');
     expect(code, id).not.toContain('client-client.pem');
     expect(code, id).not.toMatch(/sasl/i);
@@ -146,7 +146,10 @@ it('omits the client certificate if the listener does not request one', () => {
 const security = { protocol: 'SASL_SSL', authorityFile: null, clientFile: null } as const;
 const codeFor = (login: ClientLogin) =>
   Object.fromEntries(
-    snippetLanguages.map(({ id }) => [id, generateClientSnippet(id, { ...subject, security: { ...security, login } })]),
+    snippetLanguages.map(({ id }) => [
+      id,
+      generateProducerSnippet(id, { ...subject, security: { ...security, login } }),
+    ]),
   );
 
 it("uses the connection's SASL mechanism", () => {
@@ -194,12 +197,12 @@ it("a local registry's URL and credentials match the selected listener", () => {
   for (const { id } of snippetLanguages) {
     // kcat uses the registry only for consuming, so check its consumer snippet.
     const options = { ...subject, registry: open };
-    const code = id === 'kcat' ? generateConsumerSnippet(id, options) : generateClientSnippet(id, options);
+    const code = id === 'kcat' ? generateConsumerSnippet(id, options) : generateProducerSnippet(id, options);
     expect(code, id).toContain('http://127.0.0.1:19200');
     expect(code, id).not.toContain('PASSWORD');
   }
   const code = (id: 'java' | 'node' | 'python' | 'go' | 'properties') =>
-    generateClientSnippet(id, {
+    generateProducerSnippet(id, {
       ...subject,
       security: defaultClientSecurity(tlsListener),
       registry: registrySnippetOptions(local, tlsListener),
@@ -224,7 +227,7 @@ it('uses the separate registry credentials of an external cluster', () => {
   const registry = (login: 'basic' | 'bearer') =>
     registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
   const code = (id: 'node' | 'go' | 'properties', login: 'basic' | 'bearer') =>
-    generateClientSnippet(id, { ...subject, registry: registry(login) });
+    generateProducerSnippet(id, { ...subject, registry: registry(login) });
   expect(code('properties', 'basic')).toContain('basic.auth.user.info=SRKEY:PASSWORD');
   expect(code('properties', 'bearer')).toContain('bearer.auth.credentials.source=STATIC_TOKEN');
   expect(code('go', 'bearer')).toContain('sr.URLs("https://one.example.com", "https://two.example.com")');
@@ -236,7 +239,7 @@ it('uses the separate registry credentials of an external cluster', () => {
     cloud: { logicalCluster: 'lsrc-1', identityPool: 'pool-2' },
   } as const;
   const oauth = (id: 'java' | 'python' | 'node' | 'go') =>
-    generateClientSnippet(id, {
+    generateProducerSnippet(id, {
       ...subject,
       registry: registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
     });

@@ -45,7 +45,7 @@ export type SnippetOptions = {
 
 type Connection = Pick<SnippetOptions, 'bootstrap' | 'security'>;
 
-export function generateClientSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
+export function generateProducerSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
   return writers[language](subject);
 }
 
@@ -78,7 +78,7 @@ function codecNote(preset: ProducerPresetView, comment: '#' | '//'): readonly st
 }
 
 /** Returns a comment line with the prerequisites of the SASL mechanism, such as an extra library, if it has any. */
-export function loginNotes(
+export function saslPrerequisiteComments(
   { security }: Connection,
   library: 'java' | 'librdkafka',
   comment: '#' | '//',
@@ -91,7 +91,7 @@ function properties(subject: SnippetOptions): string {
   const { bootstrap, preset, security, registry } = subject;
   return [
     `# ${preset.title}: ${preset.summary}`,
-    ...loginNotes(subject, 'java', '#'),
+    ...saslPrerequisiteComments(subject, 'java', '#'),
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
@@ -110,7 +110,7 @@ function java(subject: SnippetOptions): string {
     '',
     ...topicNote(preset, '//'),
     ...codecNote(preset, '//'),
-    ...loginNotes(subject, 'java', '//'),
+    ...saslPrerequisiteComments(subject, 'java', '//'),
     'Properties settings = new Properties();',
     `settings.put("bootstrap.servers", "${bootstrap}");`,
     ...(security === null ? [] : javaSecuritySettings(security)).map(
@@ -136,7 +136,7 @@ function java(subject: SnippetOptions): string {
 }
 
 /** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
-export function kafkajsClient({ bootstrap, security }: Connection, imported: string): readonly string[] {
+export function kafkajsClientLines({ bootstrap, security }: Connection, imported: string): readonly string[] {
   const brokers = bootstrap
     .split(',')
     .map((address) => `'${address}'`)
@@ -170,7 +170,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
   const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
   const known = codec[compression];
   return [
-    ...kafkajsClient({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
+    ...kafkajsClientLines({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
     ...topicNote(preset, '//'),
     '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
     'const producer = kafka.producer({',
@@ -221,7 +221,7 @@ function python(subject: SnippetOptions): string {
     '',
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
-    ...loginNotes(subject, 'librdkafka', '#'),
+    ...saslPrerequisiteComments(subject, 'librdkafka', '#'),
     partitionerNote,
     'producer = Producer({',
     `    "bootstrap.servers": "${bootstrap}",`,
@@ -304,7 +304,7 @@ function kcat(subject: SnippetOptions): string {
   return [
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
-    ...loginNotes(subject, 'librdkafka', '#'),
+    ...saslPrerequisiteComments(subject, 'librdkafka', '#'),
     partitionerNote,
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,

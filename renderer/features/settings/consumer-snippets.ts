@@ -8,8 +8,8 @@ import {
 } from '../../../main/contract/client-security.ts';
 import {
   goClientOptions,
-  kafkajsClient,
-  loginNotes,
+  kafkajsClientLines,
+  saslPrerequisiteComments,
   registryLines,
   type SnippetLanguage,
   type SnippetOptions,
@@ -59,7 +59,7 @@ function javaSettings({ bootstrap, security, registry }: Options, language: Snip
 
 function properties(options: Options): readonly string[] {
   return [
-    ...loginNotes(options, 'java', '#'),
+    ...saslPrerequisiteComments(options, 'java', '#'),
     ...javaSettings(options, 'properties').map(([name, value]) => `${name}=${value}`),
   ];
 }
@@ -72,7 +72,7 @@ function java(options: Options): readonly string[] {
     'import org.apache.kafka.clients.consumer.*;',
     'import org.apache.kafka.common.serialization.StringDeserializer;',
     '',
-    ...loginNotes(options, 'java', '//'),
+    ...saslPrerequisiteComments(options, 'java', '//'),
     'Properties settings = new Properties();',
     ...javaSettings(options, 'java').map(([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`),
     '',
@@ -89,7 +89,7 @@ function java(options: Options): readonly string[] {
 
 function node(options: Options): readonly string[] {
   return [
-    ...kafkajsClient(options, 'Kafka'),
+    ...kafkajsClientLines(options, 'Kafka'),
     '// kafkajs reads only gzip and uncompressed records. It crashes on lz4, snappy and zstd, unless you add a codec',
     '// package to its CompressionCodecs.',
     `const consumer = kafka.consumer({ groupId: '${groupId('node')}' });`,
@@ -114,7 +114,7 @@ function python(options: Options): readonly string[] {
     'from confluent_kafka import Consumer',
     ...registryLines(registry, pythonRegistrySnippet),
     '',
-    ...loginNotes(options, 'librdkafka', '#'),
+    ...saslPrerequisiteComments(options, 'librdkafka', '#'),
     'consumer = Consumer({',
     `    "bootstrap.servers": "${bootstrap}",`,
     ...settings.map(([name, value]) => `    "${name}": ${JSON.stringify(value)},`),
@@ -159,7 +159,7 @@ function go(options: Options): readonly string[] {
 function kcat(options: Options): readonly string[] {
   const { bootstrap, topic, security, registry } = options;
   return [
-    ...loginNotes(options, 'librdkafka', '#'),
+    ...saslPrerequisiteComments(options, 'librdkafka', '#'),
     ...(registry === null ? [] : kcatRegistrySnippet(registry)),
     `kcat -b ${bootstrap} -f '%p@%o %k: %s\\n' \\`,
     ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(

@@ -42,7 +42,7 @@
       ],
     },
   ];
-  const places: readonly Line[] = screens.map(({ key, label }) => ({ keys: ['g', key], does: label }));
+  const navigationShortcuts: readonly Line[] = screens.map(({ key, label }) => ({ keys: ['g', key], does: label }));
 </script>
 
 {#snippet part(title: string, lines: readonly Line[])}
@@ -64,7 +64,7 @@
     <div>
       {#each groups as { title, lines } (title)}{@render part(title, lines)}{/each}
     </div>
-    {@render part('Go to', places)}
+    {@render part('Go to', navigationShortcuts)}
   </div>
 </Dialog>
 

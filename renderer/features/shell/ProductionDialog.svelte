@@ -13,7 +13,7 @@
     void question;
     typed = '';
   });
-  const fits = $derived(question !== null && typed.trim() === question.cluster);
+  const isNameConfirmed = $derived(question !== null && typed.trim() === question.cluster);
 </script>
 
 {#if question}
@@ -29,7 +29,7 @@
       submit="Do it"
       close="Change nothing"
       danger
-      disabled={!fits}
+      disabled={!isNameConfirmed}
     >
       <Field label="Type its name to continue" hint={question.cluster}>
         {#snippet control(props)}

@@ -13,7 +13,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { StageReplay } from './stage-replay.ts';
-  import { preferredHeight } from './stage-state.ts';
+  import { preferredStageHeight } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
 
@@ -138,7 +138,7 @@
   />
   {@render children?.()}
 </div>
-<Stage {stage} height={preferredHeight(stage.brokers.length, replay.partitionCount(topic))} clockMs={nowMs} />
+<Stage {stage} height={preferredStageHeight(stage.brokers.length, replay.partitionCount(topic))} clockMs={nowMs} />
 
 <style>
   .controls {

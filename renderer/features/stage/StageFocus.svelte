@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { formatCount } from '../../text/format.ts';
-  import { stripsMax } from './stage-state.ts';
+  import { drawnPartitionsMax } from './stage-state.ts';
 
   type Props = {
     topics: readonly string[];
@@ -15,11 +15,13 @@
   };
   const { topics, topic, partitionCount, first, onchange }: Props = $props();
 
-  const pages = $derived(Array.from({ length: Math.ceil(partitionCount / stripsMax) }, (_, page) => page * stripsMax));
+  const pages = $derived(
+    Array.from({ length: Math.ceil(partitionCount / drawnPartitionsMax) }, (_, page) => page * drawnPartitionsMax),
+  );
   // True once the user has hovered over or focused a select. Long option lists are rendered only then, because a
   // cluster can have thousands of topics and partitions.
-  let isNear = $state(false);
-  const approach = { onpointerenter: () => (isNear = true), onfocus: () => (isNear = true) };
+  let hasInteracted = $state(false);
+  const approach = { onpointerenter: () => (hasInteracted = true), onfocus: () => (hasInteracted = true) };
   const eagerMax = 50;
 </script>
 
@@ -30,7 +32,8 @@
     {...approach}
     onchange={(event) => onchange(event.currentTarget.value, 0)}
   >
-    {#each isNear || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}>{name}</option
+    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}
+        >{name}</option
       >{/each}
   </select>
 {/if}
@@ -41,9 +44,11 @@
     {...approach}
     onchange={(event) => onchange(topic, Number(event.currentTarget.value))}
   >
-    {#each isNear || pages.length <= eagerMax ? pages : [first] as from (from)}
+    {#each hasInteracted || pages.length <= eagerMax ? pages : [first] as from (from)}
       <option value={from}
-        >Partitions {from}–{Math.min(partitionCount, from + stripsMax) - 1} of {formatCount(partitionCount)}</option
+        >Partitions {from}–{Math.min(partitionCount, from + drawnPartitionsMax) - 1} of {formatCount(
+          partitionCount,
+        )}</option
       >
     {/each}
   </select>

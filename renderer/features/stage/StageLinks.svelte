@@ -3,7 +3,7 @@
   higher rates.
 -->
 <script lang="ts">
-  import { shapeLink, type StageLayout } from './stage-layout.ts';
+  import { computeLinkShape, type StageLayout } from './stage-layout.ts';
   import type { StageLink } from './stage-state.ts';
   import { linkLabel, linkName } from './stage-text.ts';
 
@@ -33,7 +33,7 @@
 
   const shaped = $derived(
     links.flatMap((link) => {
-      const shape = shapeLink(link, layout);
+      const shape = computeLinkShape(link, layout);
       return shape === null ? [] : [{ link, shape }];
     }),
   );

@@ -12,7 +12,7 @@ import {
   type StageLink,
   type StageProducer,
   type StageState,
-  stripsMax,
+  drawnPartitionsMax,
 } from './stage-state.ts';
 
 export function buildStage(input: StageInput): StageState {
@@ -41,7 +41,7 @@ export function buildStage(input: StageInput): StageState {
     ...scene,
     producers: producers.map((producer) => withRate(producer, 'produce')),
     groups: groups.map((group) => withRate(group, 'fetch')),
-    partitions: partitions.slice(first, first + stripsMax),
+    partitions: partitions.slice(first, first + drawnPartitionsMax),
     links,
     caption: buildStageCaption(input, scene),
   };

@@ -8,7 +8,7 @@ import { commitWindowMs, findClusterClients, findDrillClients, toStageClientEven
 import type { StageInput, StageState } from './stage-state.ts';
 
 /** The minimum interval between the cluster samples that are kept for computing rates. */
-const keptEveryMs = 200;
+const sampleIntervalMsMin = 200;
 
 export type LiveStageOptions = Pick<StageInput, 'topic' | 'first'> & {
   /** The time since the cluster model was received. */
@@ -44,14 +44,14 @@ export class LiveStage {
     const { monotonicMs, clusterId } = cluster.facts;
     const last = this.#samples.at(-1)?.facts;
     if (last?.clusterId !== clusterId) this.#samples = [];
-    else if (monotonicMs - last.monotonicMs < keptEveryMs) return;
+    else if (monotonicMs - last.monotonicMs < sampleIntervalMsMin) return;
     this.#samples.push(cluster);
     while ((this.#samples[1]?.facts.monotonicMs ?? Infinity) < monotonicMs - commitWindowMs) this.#samples.shift();
   }
 }
 
 /** Returns the topic to show by default: the running workload's topic, or else the busiest non-internal topic. */
-export function defaultTopic({ topics, partitions, facts }: ClusterModel): string {
+export function defaultStageTopic({ topics, partitions, facts }: ClusterModel): string {
   if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
   let best = { topic: '', rate: -1 };
   for (const { topic, internal } of topics) {

@@ -160,7 +160,7 @@ function stack(clients: readonly { readonly name: string }[], column: Box, heigh
 }
 
 /** Computes a link's SVG geometry. Returns null if one of its ends is not displayed. */
-export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayout): LinkShape | null {
+export function computeLinkShape({ kind, peer, brokerId }: StageLink, layout: StageLayout): LinkShape | null {
   const broker = layout.brokers.get(brokerId);
   const clients = kind === 'produce' ? layout.producers : layout.groups;
   const other = typeof peer === 'number' ? layout.brokers.get(peer) : clients.get(peer);

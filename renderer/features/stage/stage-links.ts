@@ -6,7 +6,7 @@ import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../..
 import type { JournalFacts } from './journal-facts.ts';
 import { recentElection } from './stage-brokers.ts';
 import {
-  faultPeerOf,
+  toFaultLinkEnd,
   isServing,
   type StageInput,
   type StageLink,
@@ -104,7 +104,7 @@ export function buildStageLinks(
 
 function finishLink(key: string, link: Traffic, facts: JournalFacts, isVote: boolean): StageLink {
   const { kind, peer, brokerId } = link;
-  const fault = faultOn(facts, faultPeerOf(link), brokerId);
+  const fault = faultOn(facts, toFaultLinkEnd(link), brokerId);
   const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
   const flows = isAlive && fault?.state !== 'cut';
   const isBlocked = !isAlive || (link.isStalled && link.toBroker === 0);

@@ -153,15 +153,15 @@ export function isDown({ process }: Pick<StageBroker, 'process'>): boolean {
 }
 
 /** Returns the link's peer in the form that network faults use: a broker id, or `clients`. */
-export function faultPeerOf({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
+export function toFaultLinkEnd({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
   return typeof peer === 'number' ? peer : 'clients';
 }
 
 /** The maximum number of partitions whose replica logs are drawn at the same time. */
-export const stripsMax = 6;
+export const drawnPartitionsMax = 6;
 
 /** Returns the diagram's height in pixels on a scrolling page, where it cannot simply fill the window. */
-export function preferredHeight(brokerCount: number, partitionCount: number): number {
+export function preferredStageHeight(brokerCount: number, partitionCount: number): number {
   const perBroker = partitionCount > 2 ? 124 : 106;
   return Math.max(200, Math.min(brokerCount * perBroker + 26, Math.max(400, brokerCount * 40 + 50)));
 }

@@ -24,7 +24,7 @@ export const roleLabels: Readonly<Record<StageReplica['role'], string>> = {
   'out-of-sync': 'Out of ISR',
 };
 
-export const externalLimits =
+export const externalClusterLimitsText =
   'A client sees leaders, ISRs and high watermarks. Followers’ logs, uncommitted records, sessions and votes are not visible from outside.';
 
 /** Returns the broker's status labels, the most important first. */

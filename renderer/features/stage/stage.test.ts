@@ -5,7 +5,7 @@ import { testClusterView, testEvent, testPartition, testTopic } from '../../stat
 import { LiveStage } from './live-stage.ts';
 import { type Box, layOutStage } from './stage-layout.ts';
 import { StageReplay } from './stage-replay.ts';
-import { type StageState, stripsMax } from './stage-state.ts';
+import { type StageState, drawnPartitionsMax } from './stage-state.ts';
 import { describeStage } from './stage-text.ts';
 import { computeStripCells } from './strip-cells.ts';
 
@@ -89,7 +89,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
   for (let count = 1; count <= 12; count++) {
     for (const racks of [0, 3]) {
       const layout = layOutStage(
-        stageOf({ brokers: brokers(count, racks), partitions: partitions(stripsMax) }),
+        stageOf({ brokers: brokers(count, racks), partitions: partitions(drawnPartitionsMax) }),
         828,
         490,
       );

@@ -47,7 +47,7 @@
     const requested = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
     void found.load(
-      offsets.then((answer) => deletionOffsetsAtTime(requested, answer.offsets)),
+      offsets.then((response) => deletionOffsetsAtTime(requested, response.offsets)),
       { forget: true },
     );
   });
@@ -72,8 +72,8 @@
     if (refused) {
       const names = formatList(refusals.map(({ partition }) => partition));
       const which = refusals.length === 1 ? `partition ${names}` : `partitions ${names}`;
-      const isOpen = refusals.some(({ code }) => code === 'NO_ANSWER');
-      const outcome = isOpen
+      const isOutcomeUnknown = refusals.some(({ code }) => code === 'NO_ANSWER');
+      const outcome = isOutcomeUnknown
         ? `Whether records of ${which} were deleted is not known.`
         : `No record of ${which} was deleted.`;
       const others = refusals.length < results.length ? ' The records of the others were deleted.' : '';

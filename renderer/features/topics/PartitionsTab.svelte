@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
+  import { isLeaderless, hasNoLeaderInMetadata, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { computeReassignmentProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, formatList, unknown } from '../../text/format.ts';
   import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
@@ -115,7 +115,7 @@
   <a href={router.href('topics', [topic, row.partition])} tabindex="-1">{row.partition}</a>
 {/snippet}
 {#snippet leaderCell(row: PartitionView)}
-  {#if isOffline(row)}<StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
+  {#if hasNoLeaderInMetadata(row)}<StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
   {:else if isLeaderless(row)}
     <StateGlyph shape={deadLeaderStyle.shape} tone="lost" /><span class="lost" data-tip={deadLeaderStyle.meaning}
       >broker {row.leader}, down</span

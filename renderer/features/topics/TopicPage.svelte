@@ -2,7 +2,7 @@
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import { getModel, getPage } from '../../state/context.ts';
-  import { isOffline } from '../../state/matrix-rows.ts';
+  import { hasNoLeaderInMetadata } from '../../state/matrix-rows.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { buildTopicRow } from './topic-rows.ts';
   import { missingTopicText } from '../../text/external-words.ts';
@@ -101,7 +101,7 @@
       label: 'Elect leaders uncleanly…',
       hint: 'may lose records',
       danger: true,
-      blocked: partitions.some(isOffline) ? null : 'every partition has a leader',
+      blocked: partitions.some(hasNoLeaderInMetadata) ? null : 'every partition has a leader',
       run: () => (uncleanOpen = true),
     },
     { kind: 'separator' },

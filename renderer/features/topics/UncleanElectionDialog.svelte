@@ -19,21 +19,23 @@
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
   const response = new RequestState<{ readonly losses: readonly UncleanElectionPrediction[] }>();
-  let left = $state.raw<ReadonlySet<number>>(new Set());
+  let excludedPartitions = $state.raw<ReadonlySet<number>>(new Set());
   $effect(() => {
     if (!open) return;
-    left = new Set();
+    excludedPartitions = new Set();
     void response.load(cluster.bridge.request('topic.electionLosses', { topic }), { forget: true });
   });
   const losses = $derived(
     (response.value?.losses ?? []).filter(({ partition }) => only === null || partition === only),
   );
-  const chosen = $derived(losses.filter(({ partition, brokerId }) => brokerId !== null && !left.has(partition)));
+  const chosen = $derived(
+    losses.filter(({ partition, brokerId }) => brokerId !== null && !excludedPartitions.has(partition)),
+  );
 
   function toggle(partition: number): void {
-    const next = new Set(left);
+    const next = new Set(excludedPartitions);
     if (!next.delete(partition)) next.add(partition);
-    left = next;
+    excludedPartitions = next;
   }
 
   async function elect(): Promise<void> {
@@ -74,7 +76,7 @@
     ><input
       type="checkbox"
       aria-label="Elect a leader for partition {row.partition}"
-      checked={row.brokerId !== null && !left.has(row.partition)}
+      checked={row.brokerId !== null && !excludedPartitions.has(row.partition)}
       disabled={row.brokerId === null}
       onchange={() => toggle(row.partition)}
     />{row.partition}</label

@@ -30,7 +30,7 @@ export function targetReplicas(plan: ReassignmentPlan, partition: PartitionView)
 export function toggleReplica(plan: ReassignmentPlan, partition: PartitionView, brokerId: number): ReassignmentPlan {
   const wanted = targetReplicas(plan, partition);
   const next = wanted.includes(brokerId) ? wanted.filter((id) => id !== brokerId) : [...wanted, brokerId];
-  return next.length === 0 ? plan : withWanted(plan, partition, next);
+  return next.length === 0 ? plan : withTargetReplicas(plan, partition, next);
 }
 
 export function setPreferredLeader(
@@ -39,10 +39,14 @@ export function setPreferredLeader(
   brokerId: number,
 ): ReassignmentPlan {
   const rest = targetReplicas(plan, partition).filter((id) => id !== brokerId);
-  return withWanted(plan, partition, [brokerId, ...rest]);
+  return withTargetReplicas(plan, partition, [brokerId, ...rest]);
 }
 
-function withWanted(plan: ReassignmentPlan, partition: PartitionView, wanted: readonly number[]): ReassignmentPlan {
+function withTargetReplicas(
+  plan: ReassignmentPlan,
+  partition: PartitionView,
+  wanted: readonly number[],
+): ReassignmentPlan {
   const next = new Map(plan);
   if (wanted.join() === replicaBrokerIds(partition).join()) next.delete(partitionViewName(partition));
   else next.set(partitionViewName(partition), wanted);

@@ -18,10 +18,10 @@ export function computeReassignmentProgress(partitions: Iterable<PartitionView>)
     if (move === undefined) continue;
     count += 1;
     const sizeOn = (id: number): number => replicas.find((replica) => replica.brokerId === id)?.sizeBytes ?? 0;
-    const whole = sizeOn(leader);
+    const leaderBytes = sizeOn(leader);
     for (const id of move.adding) {
-      all += whole;
-      done += Math.min(whole, sizeOn(id));
+      all += leaderBytes;
+      done += Math.min(leaderBytes, sizeOn(id));
     }
   }
   return { partitions: count, share: all === 0 ? null : done / all };

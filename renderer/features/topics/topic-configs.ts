@@ -39,13 +39,13 @@ export const topicConfigHints: Readonly<Record<string, ConfigHint>> = {
   'unclean.leader.election.enable': { options: booleans },
 };
 
-const longest = '9223372036854775807';
+const javaLongMax = '9223372036854775807';
 
 /** Returns a readable form of a value, such as `7 d` for `604800000`, or null if the raw value is already clear. */
 export function readableConfigValue(name: string, value: string | null): string | null {
   const unit = topicConfigHints[name]?.unit;
   if (value === null) return null;
-  if (value === longest) return 'unlimited';
+  if (value === javaLongMax) return 'unlimited';
   const number = Number(value);
   if (unit === undefined || value === '' || !Number.isFinite(number)) return null;
   // For the local.* configs, −2 means the same as the overall retention limit. −1 means no limit.

@@ -41,8 +41,8 @@
     aborting = row;
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = row;
     try {
-      const place = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
-      await cluster.bridge.request('transactions.abortHanging', place);
+      const abortInput = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
+      await cluster.bridge.request('transactions.abortHanging', abortInput);
       notices.done(`The transaction of producer ${producerId} on ${topic}-${partition} was aborted.`);
       await reload();
     } catch (error) {

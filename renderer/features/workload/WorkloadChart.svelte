@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { writeOutagesSince, chartMarkersSince } from './workload-gaps.ts';
-  import { historySpanMs } from '../../state/workload-history.ts';
+  import { workloadHistorySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
   import { type ChartTheme, drawChart } from './draw-chart.ts';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -14,7 +14,7 @@
   let width = $state(0);
   const height = 92;
 
-  const sinceMs = $derived(model.current.facts.wallMs - historySpanMs);
+  const sinceMs = $derived(model.current.facts.wallMs - workloadHistorySpanMs);
   const marks = $derived(chartMarkersSince(model.current.events, sinceMs));
   const gaps = $derived(
     writeOutagesSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
@@ -51,7 +51,7 @@
       gaps,
       marks,
       nowMs: cluster.engineNowMs,
-      spanMs: historySpanMs,
+      spanMs: workloadHistorySpanMs,
       look,
     });
   });
@@ -63,7 +63,7 @@
 <div class="chart" {@attach observeSize((view) => (width = view.width))}>
   <canvas bind:this={canvas} style:height="{height}px" data-testid="workload-chart" aria-hidden="true"></canvas>
   <table class="visually-hidden">
-    <caption>Workload over the last {historySpanMs / 1000} seconds</caption>
+    <caption>Workload over the last {workloadHistorySpanMs / 1000} seconds</caption>
     <tbody>
       <tr><th scope="row">Acknowledged per second now</th><td>{formatRate(workload.acknowledgedPerSecond)}</td></tr>
       <tr><th scope="row">Gaps without an acknowledgement</th><td>{gaps.length}</td></tr>

@@ -9,7 +9,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WorkloadChart from './WorkloadChart.svelte';
 
-  const { cluster, actions: engine } = getPage();
+  const { cluster, actions: clusterActions } = getPage();
   const model = getModel();
   const workload = $derived(model.current.facts.workload);
   const rates = [50, 200, 400, 1_000, 5_000, 20_000];
@@ -35,7 +35,7 @@
 
   async function setRate(event: Event): Promise<void> {
     chosenRate = Number((event.currentTarget as HTMLSelectElement).value);
-    if (workload.running) await engine.startWorkload(chosenRate);
+    if (workload.running) await clusterActions.startWorkload(chosenRate);
   }
 </script>
 
@@ -55,9 +55,9 @@
       </select>
     </label>
     {#if workload.running}
-      <Button size="small" onclick={() => void engine.stopWorkload()}><Square size={12} /> Stop</Button>
+      <Button size="small" onclick={() => void clusterActions.stopWorkload()}><Square size={12} /> Stop</Button>
     {:else}
-      <Button size="small" look="primary" onclick={() => void engine.startWorkload(chosenRate)}
+      <Button size="small" look="primary" onclick={() => void clusterActions.startWorkload(chosenRate)}
         ><Play size={12} /> Start</Button
       >
     {/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';
-  import { readText } from '../../text/read-text.ts';
+  import { readFileAsText } from '../../text/read-text.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -14,7 +14,7 @@
 
   async function take(files: FileList | null): Promise<void> {
     const file = files?.[0];
-    if (file) text = await readText(file);
+    if (file) text = await readFileAsText(file);
   }
 
   async function add(): Promise<void> {

@@ -1,7 +1,7 @@
 <!-- The SASL fields of the connection form: the mechanism, its credentials and the source of the secret. -->
 <script lang="ts">
   import { saslMechanisms, sendsSecretInPlaintext } from '../../../main/contract/connection-views.ts';
-  import { loginSources, mechanismLabels } from '../../text/external-words.ts';
+  import { credentialSourceOptions, mechanismLabels } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
@@ -46,7 +46,7 @@
 <div class="wide">
   <ChoiceField
     label="Credentials from"
-    choices={loginSources.map(({ id, label }) => ({ value: id, label }))}
+    choices={credentialSourceOptions.map(({ id, label }) => ({ value: id, label }))}
     value={draft.source}
     onchange={(value) => (draft.source = value)}
     meaning={isAws && draft.source === 'environment'

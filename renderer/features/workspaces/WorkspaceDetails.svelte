@@ -33,12 +33,12 @@
   const figures = $derived(workspace.figures);
   const bootstrap = $derived(figures?.bootstrap ?? '');
 
-  const isElsewhere = $derived(workspace.settings.kind === 'external');
+  const isExternal = $derived(workspace.settings.kind === 'external');
 
   function connectionFacts(settings: ExternalSettings): KeyValue[] {
-    const { bootstrap: asked, protocol, mechanism, user, readOnly, registry } = settings;
+    const { bootstrap: configuredBootstrap, protocol, mechanism, user, readOnly, registry } = settings;
     return [
-      { key: 'Bootstrap', value: asked, mono: true },
+      { key: 'Bootstrap', value: configuredBootstrap, mono: true },
       { key: 'Security', value: protocol, tip: protocolDescriptions[protocol] },
       ...(usesSasl(protocol) ? [{ key: 'Login', value: `${user}, ${mechanism}` }] : []),
       ...(registry === undefined
@@ -145,7 +145,7 @@
           disabled={workspaceActionDisabledReason('stop', workspace) !== null}
           tip={workspaceActionDisabledReason('stop', workspace) ?? undefined}
           onclick={() => void workspaceActions.stop(workspace)}
-          ><Square size={14} /> {isElsewhere ? 'Disconnect' : 'Stop'}</Button
+          ><Square size={14} /> {isExternal ? 'Disconnect' : 'Stop'}</Button
         >
       {:else}
         <Button
@@ -153,7 +153,7 @@
           disabled={workspaceActionDisabledReason('start', workspace) !== null}
           tip={workspaceActionDisabledReason('start', workspace) ?? undefined}
           onclick={() => void workspaceActions.start(workspace)}
-          ><Play size={14} /> {isElsewhere ? 'Connect' : 'Start'}</Button
+          ><Play size={14} /> {isExternal ? 'Connect' : 'Start'}</Button
         >
         <Button onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
       {/if}

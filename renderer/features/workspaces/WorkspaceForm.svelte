@@ -98,7 +98,7 @@
     let ended = false;
     const timer = setTimeout(() => {
       workspaceActions.request('workspaces.checkConfigs', { configs: requested }).then(
-        (answer) => ended || (problems = answer.problems),
+        (response) => ended || (problems = response.problems),
         () => undefined,
       );
     }, checkAfterMs);

@@ -14,7 +14,7 @@ import {
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import { type ClientConfig, readClientConfig } from '../../../main/serde/client-config/client-config.ts';
 import { ClientConfigError, type ConfigProfile } from '../../../main/serde/client-config/config-entry.ts';
-import type { StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
+import type { CertificateStoreFile } from '../../../main/serde/client-config/read-certificates.ts';
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
@@ -75,7 +75,7 @@ export class ConnectionDraft {
   withoutTls = $state(false);
   taken = $state.raw<ConfigImportResult | null>(null);
   /** Passwords of the key stores that an imported configuration refers to, by file name. */
-  storePasswords = $state.raw<ReadonlyMap<string, StoreFile>>(new Map());
+  storePasswords = $state.raw<ReadonlyMap<string, CertificateStoreFile>>(new Map());
 
   readonly settings = $derived.by((): ExternalSettings & { readonly kind: 'external' } => {
     const token = {
@@ -301,7 +301,7 @@ export class ConnectionDraft {
   }
 
   async #takeStore(
-    store: StoreFile | null,
+    store: CertificateStoreFile | null,
     files: ReadonlyMap<string, Uint8Array>,
     left: string[],
     use: (found: { readonly trusted: string; readonly chain: string; readonly privateKey: string }) => void,
@@ -329,7 +329,7 @@ export class ConnectionDraft {
    */
   async openStore(
     bytes: Uint8Array,
-    { password, keyPassword }: Pick<StoreFile, 'password' | 'keyPassword'>,
+    { password, keyPassword }: Pick<CertificateStoreFile, 'password' | 'keyPassword'>,
     key?: Uint8Array,
   ): Promise<{ readonly trusted: string; readonly chain: string; readonly privateKey: string }> {
     const input = { store: base64Of(bytes), key: key === undefined ? null : base64Of(key), password, keyPassword };

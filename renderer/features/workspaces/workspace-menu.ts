@@ -18,20 +18,20 @@ import { workspaceActionDisabledReason } from '../../state/workspace-words.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceActions): MenuItem[] {
-  const isElsewhere = workspace.settings.kind === 'external';
+  const isExternal = workspace.settings.kind === 'external';
   const blocked = (verb: Parameters<typeof workspaceActionDisabledReason>[0]) =>
     workspaceActionDisabledReason(verb, workspace);
   return [
     {
       kind: 'action',
-      label: isElsewhere ? 'Connect' : 'Start',
+      label: isExternal ? 'Connect' : 'Start',
       icon: Play,
       blocked: blocked('start'),
       run: () => void actions.start(workspace),
     },
     {
       kind: 'action',
-      label: isElsewhere ? 'Disconnect' : 'Stop',
+      label: isExternal ? 'Disconnect' : 'Stop',
       icon: Square,
       blocked: blocked('stop'),
       run: () => void actions.stop(workspace),
@@ -39,7 +39,7 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
     { kind: 'separator' },
     {
       kind: 'action',
-      label: isElsewhere ? 'Edit connection…' : 'Edit settings…',
+      label: isExternal ? 'Edit connection…' : 'Edit settings…',
       icon: Pencil,
       blocked: blocked('edit'),
       run: () => actions.open({ kind: 'edit', workspace }),

@@ -91,13 +91,13 @@ export const pause = (ms: number): Promise<void> => new Promise((resolve) => set
 export async function pollUntil<T>(
   what: string,
   timeoutMs: number,
-  ask: () => Promise<T | null>,
+  check: () => Promise<T | null>,
   everyMs = 20,
 ): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
-    const answer = await ask();
-    if (answer !== null) return answer;
+    const result = await check();
+    if (result !== null) return result;
     if (performance.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${what}`);
     await pause(everyMs);
   }

@@ -83,8 +83,8 @@ export async function startHighwater(
       pids.delete(id);
     },
     start: async (id) => {
-      const answer = await command(cli, ['broker', 'start', String(id), '--data', ready.dataDir, '--json']);
-      const pid = pidIn(answer, id) ?? (await pidFromStatus(cli, ready.dataDir, id));
+      const commandOutput = await command(cli, ['broker', 'start', String(id), '--data', ready.dataDir, '--json']);
+      const pid = pidIn(commandOutput, id) ?? (await pidFromStatus(cli, ready.dataDir, id));
       pids.set(id, pid);
     },
     stop: async () => {
@@ -110,8 +110,8 @@ function command(cli: string, args: readonly string[]): Promise<string> {
   });
 }
 
-function pidIn(answer: string, id: number): number | null {
-  const parsed = JSON.parse(answer) as { readonly id?: number; readonly pid?: number };
+function pidIn(commandOutput: string, id: number): number | null {
+  const parsed = JSON.parse(commandOutput) as { readonly id?: number; readonly pid?: number };
   return parsed.id === id && typeof parsed.pid === 'number' ? parsed.pid : null;
 }
 

@@ -26,16 +26,16 @@ export async function measureLongestResponseWaitMs(
 async function longestAt(node: NodeAddress, isOver: () => boolean): Promise<number> {
   const socket = await openSocket(node);
   const header = { correlationId: 1, clientId: 'bystander' };
-  const question = Buffer.concat(encodeRequest(metadataApi, 12, header, { topics: [] }).chunks);
+  const request = Buffer.concat(encodeRequest(metadataApi, 12, header, { topics: [] }).chunks);
   let longestMs = 0;
   while (!isOver() && !socket.destroyed) {
-    const askedMs = performance.now();
+    const sentMs = performance.now();
     const isAnswered = await new Promise<boolean>((resolve) => {
       socket.once('data', () => resolve(true)).once('close', () => resolve(false));
-      socket.write(question);
+      socket.write(request);
     });
     socket.removeAllListeners('close');
-    if (isAnswered) longestMs = Math.max(longestMs, performance.now() - askedMs);
+    if (isAnswered) longestMs = Math.max(longestMs, performance.now() - sentMs);
     await pause(everyMs);
   }
   socket.destroy();

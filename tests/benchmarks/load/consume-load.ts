@@ -52,8 +52,8 @@ async function readAll(
       if (position >= (ends.get(partition) ?? 0)) positions.delete(partition);
     }
     if (positions.size === 0) return records;
-    const answer = await fetchPartitions(connection, topicId, positions);
-    for (const { partitionIndex, bytes } of answer) {
+    const response = await fetchPartitions(connection, topicId, positions);
+    for (const { partitionIndex, bytes } of response) {
       const before = positions.get(partitionIndex) ?? 0;
       const after = nextOffset(bytes, before);
       positions.set(partitionIndex, after);
@@ -73,10 +73,10 @@ export async function fetchPartitions(
   const { maxWaitMs, minBytes, maxBytes, partitionMaxBytes } = fetchRequestLimits;
   const partitions = [...positions].map(([partition, fetchOffset]) => ({ partition, fetchOffset, partitionMaxBytes }));
   const topics = [{ topicId, partitions }];
-  const answer: FetchResponse = await connection.send(fetchApi, { maxWaitMs, minBytes, maxBytes, topics });
-  if (answer.errorCode !== 0) throw new Error(`Fetch: ${errorName(answer.errorCode)}`);
+  const response: FetchResponse = await connection.send(fetchApi, { maxWaitMs, minBytes, maxBytes, topics });
+  if (response.errorCode !== 0) throw new Error(`Fetch: ${errorName(response.errorCode)}`);
   const fetched: FetchedPartition[] = [];
-  for (const { partitionIndex, errorCode, records } of answer.responses[0]?.partitions ?? []) {
+  for (const { partitionIndex, errorCode, records } of response.responses[0]?.partitions ?? []) {
     if (errorCode !== 0) throw new Error(`Fetch of partition ${partitionIndex}: ${errorName(errorCode)}`);
     if (records !== null && records.length > 0) fetched.push({ partitionIndex, bytes: records });
   }
@@ -87,7 +87,7 @@ export async function fetchPartitions(
  * Calls `action` for each complete batch, skipping a truncated last one. The RecordBatch object is reused between
  * calls.
  */
-export function forEachWholeBatch(bytes: Buffer, action: (batch: RecordBatch) => void): void {
+export function forEachCompleteBatch(bytes: Buffer, action: (batch: RecordBatch) => void): void {
   const batch = new RecordBatch(bytes);
   for (let at = 0; at + recordBatchOverheadBytes <= bytes.length;) {
     const size = bytes.readInt32BE(at + logOverheadBytes - 4) + logOverheadBytes;
@@ -99,6 +99,6 @@ export function forEachWholeBatch(bytes: Buffer, action: (batch: RecordBatch) =>
 
 function nextOffset(bytes: Buffer, from: number): number {
   let next = from;
-  forEachWholeBatch(bytes, (batch) => (next = batch.nextOffset));
+  forEachCompleteBatch(bytes, (batch) => (next = batch.nextOffset));
   return next;
 }

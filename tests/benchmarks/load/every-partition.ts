@@ -15,7 +15,7 @@ export async function writeToEveryPartition(
   nodes: readonly NodeAddress[],
   observer: ClusterObserver,
   names: readonly string[],
-  patienceMs: number,
+  topicTimeoutMs: number,
 ): Promise<void> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: Date.now() }]);
   const clients = new Map<number, RpcClient>();
@@ -38,8 +38,8 @@ export async function writeToEveryPartition(
       const topicData = [{ name, topicId: view.topicId, partitionData }];
       // Ignore failures and timeouts. The next poll retries the remaining partitions.
       const client = await clientOf(node).catch(() => null);
-      const answer = await client?.send(produceApi, { acks: -1, timeoutMs, topicData }).catch(() => null);
-      for (const { index, errorCode } of answer?.responses[0]?.partitionResponses ?? []) {
+      const response = await client?.send(produceApi, { acks: -1, timeoutMs, topicData }).catch(() => null);
+      for (const { index, errorCode } of response?.responses[0]?.partitionResponses ?? []) {
         if (errorCode === 0) acknowledged.add(`${name}-${index}`);
       }
     };
@@ -47,7 +47,7 @@ export async function writeToEveryPartition(
     return view.partitions.every(({ partitionIndex }) => acknowledged.has(`${name}-${partitionIndex}`)) ? true : null;
   };
   try {
-    for (const name of names) await pollUntil(`records in all of ${name}`, patienceMs, () => write(name), pollMs);
+    for (const name of names) await pollUntil(`records in all of ${name}`, topicTimeoutMs, () => write(name), pollMs);
   } finally {
     for (const client of clients.values()) client.close();
   }

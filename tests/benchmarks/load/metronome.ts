@@ -4,7 +4,7 @@
 import { Worker } from 'node:worker_threads';
 
 /** Source of the worker thread that sleeps until each tick. It uses `process.hrtime`, which all threads share. */
-const beat = `
+const workerSource = `
 const { parentPort, workerData } = require('node:worker_threads');
 const never = new Int32Array(new SharedArrayBuffer(4));
 const { firstMs, count, intervalMs } = workerData;
@@ -31,7 +31,7 @@ export function startPreciseTicker(
   const [seconds, nanoseconds] = process.hrtime();
   const firstMs = performance.now() + leadMs;
   const workerData = { firstMs: seconds * 1000 + nanoseconds / 1e6 + leadMs, count, intervalMs };
-  const worker = new Worker(beat, { eval: true, workerData });
+  const worker = new Worker(workerSource, { eval: true, workerData });
   worker.on('message', tick);
   return { firstMs, stop: () => void worker.terminate() };
 }

@@ -13,7 +13,7 @@ const inFlightMax = 5;
 const timeoutMs = 30_000;
 
 /** The connection to one broker and the records waiting for it. */
-class Lane {
+class BrokerSender {
   readonly #connection: RpcClient;
   readonly #topic: string;
   readonly #topicId: string;
@@ -31,25 +31,25 @@ class Lane {
     const waiting = this.#waiting.get(partition);
     if (waiting === undefined) this.#waiting.set(partition, [record]);
     else waiting.push(record);
-    this.#sendWhatWaits();
+    this.#sendPending();
   }
 
   close(): void {
     this.#connection.close();
   }
 
-  #sendWhatWaits(): void {
+  #sendPending(): void {
     if (this.#inFlight >= inFlightMax || this.#waiting.size === 0) return;
     const partitionData = [...this.#waiting].map(([index, records]) => ({ index, records: buildBatch({}, records) }));
     this.#waiting.clear();
     this.#inFlight++;
     const topicData = [{ name: this.#topic, topicId: this.#topicId, partitionData }];
     this.#connection.send(produceApi, { acks: -1, timeoutMs, topicData }).then(
-      (answer) => {
+      (response) => {
         this.#inFlight--;
-        const bad = answer.responses[0]?.partitionResponses.find((each) => each.errorCode !== 0);
+        const bad = response.responses[0]?.partitionResponses.find((each) => each.errorCode !== 0);
         if (bad !== undefined) this.failure ??= new Error(`Produce: ${errorName(bad.errorCode)}`);
-        this.#sendWhatWaits();
+        this.#sendPending();
       },
       (error: Error) => (this.failure ??= error),
     );
@@ -57,11 +57,11 @@ class Lane {
 }
 
 export class PacedProducer {
-  readonly #lanes: readonly Lane[];
+  readonly #lanes: readonly BrokerSender[];
   /** The connection to each partition's leader, indexed by partition. */
-  readonly #laneOf: readonly Lane[];
+  readonly #laneOf: readonly BrokerSender[];
 
-  private constructor(lanes: readonly Lane[], laneOf: readonly Lane[]) {
+  private constructor(lanes: readonly BrokerSender[], laneOf: readonly BrokerSender[]) {
     this.#lanes = lanes;
     this.#laneOf = laneOf;
   }
@@ -71,10 +71,10 @@ export class PacedProducer {
     view: ObservedTopicMetadata,
     nodes: readonly NodeAddress[],
   ): Promise<PacedProducer> {
-    const lanes: Lane[] = [];
-    const laneOf: Lane[] = [];
+    const lanes: BrokerSender[] = [];
+    const laneOf: BrokerSender[] = [];
     for (const node of nodes) {
-      const lane = new Lane(await connectClient(node, timeoutMs), topic, view.topicId);
+      const lane = new BrokerSender(await connectClient(node, timeoutMs), topic, view.topicId);
       lanes.push(lane);
       for (const { partitionIndex, leaderId } of view.partitions) {
         if (leaderId === node.id) laneOf[partitionIndex] = lane;

@@ -26,7 +26,7 @@ const timeoutMs = 30_000;
 
 /** Resolves when the last request is acknowledged. */
 export async function runProduceLoad(load: ProduceLoadOptions): Promise<ProduceResult> {
-  const lanes: Lane[] = [];
+  const lanes: BrokerSender[] = [];
   const partitionsTotal = load.view.partitions.length;
   for (const node of load.nodes) {
     const partitions = load.view.partitions
@@ -35,7 +35,7 @@ export async function runProduceLoad(load: ProduceLoadOptions): Promise<ProduceR
     if (partitions.length === 0) continue;
     const bytes = (load.bytes * partitions.length) / partitionsTotal / producersPerBroker;
     for (let n = 0; n < producersPerBroker; n++) {
-      lanes.push(new Lane(load, await connectClient(node, timeoutMs), partitions, bytes));
+      lanes.push(new BrokerSender(load, await connectClient(node, timeoutMs), partitions, bytes));
     }
   }
   const startedMs = performance.now();
@@ -49,7 +49,7 @@ export async function runProduceLoad(load: ProduceLoadOptions): Promise<ProduceR
 }
 
 /** One connection to one broker. */
-class Lane {
+class BrokerSender {
   readonly #load: ProduceLoadOptions;
   readonly #connection: RpcClient;
   readonly #partitions: readonly number[];
@@ -65,7 +65,7 @@ class Lane {
   }
 
   async run(): Promise<number> {
-    await Promise.all(Array.from({ length: inFlightMax }, () => this.#sendOneAfterTheOther()));
+    await Promise.all(Array.from({ length: inFlightMax }, () => this.#sendSequentially()));
     return this.#bytesSent;
   }
 
@@ -73,13 +73,13 @@ class Lane {
     this.#connection.close();
   }
 
-  async #sendOneAfterTheOther(): Promise<void> {
+  async #sendSequentially(): Promise<void> {
     const { topic, view, acks } = this.#load;
     while (this.#bytesSent < this.#bytesWanted) {
       const partitionData = this.#partitions.map((index) => ({ index, records: this.#takeBatch() }));
       const body = { acks, timeoutMs, topicData: [{ name: topic, topicId: view.topicId, partitionData }] };
-      const answer = await this.#connection.send(produceApi, body);
-      for (const each of answer.responses[0]?.partitionResponses ?? []) {
+      const response = await this.#connection.send(produceApi, body);
+      for (const each of response.responses[0]?.partitionResponses ?? []) {
         if (each.errorCode !== 0) throw new Error(`Produce to partition ${each.index}: ${errorName(each.errorCode)}`);
       }
     }

@@ -49,10 +49,10 @@ export async function runSteadyLoad({
     if (client === undefined) throw new Error('no connection is free');
     const partitionData = [{ index: partition.partitionIndex, records: batchAt(n) }];
     const topicData = [{ name: topic, topicId: view.topicId, partitionData }];
-    const answer = await client.send(produceApi, { acks: -1, timeoutMs, topicData });
+    const response = await client.send(produceApi, { acks: -1, timeoutMs, topicData });
     clients.push(client);
     waiting.get(partition.leaderId)?.shift()?.();
-    const errorCode = answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
+    const errorCode = response.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
     if (errorCode !== 0) throw new Error(`Produce: ${errorName(errorCode)}`);
   };
   try {

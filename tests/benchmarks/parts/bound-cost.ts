@@ -9,8 +9,8 @@ import { RpcServer } from '../../../main/wire/net/server.ts';
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { median } from './figures.ts';
 
-const answerBytes = 1024 * 1024;
-const answersPerTurn = 250;
+const responseBytes = 1024 * 1024;
+const responsesPerRun = 250;
 const turns = 7;
 const inFlight = 4;
 
@@ -40,7 +40,7 @@ export async function measureResponseMemoryLimitCpuCost(): Promise<{
 
 async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
   const { clock, network } = nodeRuntime();
-  const records = Buffer.alloc(answerBytes);
+  const records = Buffer.alloc(responseBytes);
   const body = { responses: [{ partitions: [{ partitionIndex: 0, records }] }] };
   const server = new RpcServer({
     clock,
@@ -62,11 +62,11 @@ async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
   const before = process.cpuUsage();
   await Promise.all(
     clients.map(async (client) => {
-      for (let count = 0; count < answersPerTurn / inFlight; count++) await client.send(fetchApi, { topics: [] });
+      for (let count = 0; count < responsesPerRun / inFlight; count++) await client.send(fetchApi, { topics: [] });
     }),
   );
   const { user, system } = process.cpuUsage(before);
   for (const client of clients) client.close();
   await server.close();
-  return (user + system) / 1e6 / ((answersPerTurn * answerBytes) / 1e9);
+  return (user + system) / 1e6 / ((responsesPerRun * responseBytes) / 1e9);
 }

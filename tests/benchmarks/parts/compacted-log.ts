@@ -44,8 +44,8 @@ export class CompactedLog {
       const records = buildBatch({}, rows);
       writtenBytes += records.length;
       const topicData = [{ name: this.#name, topicId: this.#topicId, partitionData: [{ index: 0, records }] }];
-      const answer = await this.#client.send(produceApi, { acks: -1, timeoutMs: 30_000, topicData });
-      const errorCode = answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
+      const response = await this.#client.send(produceApi, { acks: -1, timeoutMs: 30_000, topicData });
+      const errorCode = response.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
       if (errorCode !== 0) throw new Error(`Produce: ${errorName(errorCode)}`);
     }
     const isShrunk = async (): Promise<true | null> => ((await this.#sizeBytes()) < writtenBytes / 3 ? true : null);
@@ -57,8 +57,8 @@ export class CompactedLog {
   }
 
   async #sizeBytes(): Promise<number> {
-    const answer = await this.#client.send(describeLogDirsApi, { topics: [{ topic: this.#name, partitions: [0] }] });
-    const found = answer.results.flatMap(({ topics }) => topics.flatMap((topic) => topic.partitions));
+    const response = await this.#client.send(describeLogDirsApi, { topics: [{ topic: this.#name, partitions: [0] }] });
+    const found = response.results.flatMap(({ topics }) => topics.flatMap((topic) => topic.partitions));
     return found.reduce((sum, { partitionSize }) => sum + Number(partitionSize), 0);
   }
 }

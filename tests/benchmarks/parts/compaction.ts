@@ -22,7 +22,7 @@ const pauseMs = 1000;
  * The log cleaner's default backoff. The benchmark waits this long after lowering the backoff, because the cleaner may
  * already have begun a sleep of the default length.
  */
-const formerPauseMs = 15_000;
+const defaultBackoffMs = 15_000;
 
 export const compactionBenchmark: Benchmark = {
   name: 'compaction',
@@ -30,10 +30,10 @@ export const compactionBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [shrunk, cpu],
   run: async (input) => {
-    await shortenPauses(input);
+    await lowerCleanerBackoff(input);
     const log = await CompactedLog.create(input, 'compaction');
     try {
-      await pause(formerPauseMs);
+      await pause(defaultBackoffMs);
       const pids = [...input.cluster.brokerPids().values()];
       const usedBefore = readCpuSeconds(pids);
       const startedMs = performance.now();
@@ -46,14 +46,14 @@ export const compactionBenchmark: Benchmark = {
   },
 };
 
-async function shortenPauses({ cluster }: BenchmarkContext): Promise<void> {
+async function lowerCleanerBackoff({ cluster }: BenchmarkContext): Promise<void> {
   const [node] = cluster.nodes;
   if (node === undefined) throw new Error('no nodes');
   const client = await connectClient(node);
   const configs = [{ name: 'log.cleaner.backoff.ms', configOperation: 0, value: String(pauseMs) }];
   const resources = [{ resourceType: 4, resourceName: '', configs }];
-  const answer = await client.send(incrementalAlterConfigsApi, { resources, validateOnly: false });
+  const response = await client.send(incrementalAlterConfigsApi, { resources, validateOnly: false });
   client.close();
-  const errorCode = answer.responses[0]?.errorCode ?? -1;
+  const errorCode = response.responses[0]?.errorCode ?? -1;
   if (errorCode !== 0) throw new Error(`IncrementalAlterConfigs: ${errorName(errorCode)}`);
 }

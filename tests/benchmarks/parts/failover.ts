@@ -123,8 +123,8 @@ class Writer {
       async () => {
         try {
           const client = await this.#clientOf(leader);
-          const answer = await client.send(produceApi, { acks: -1, timeoutMs: patienceMs, topicData });
-          return answer.responses[0]?.partitionResponses[0]?.errorCode === 0 ? true : null;
+          const response = await client.send(produceApi, { acks: -1, timeoutMs: patienceMs, topicData });
+          return response.responses[0]?.partitionResponses[0]?.errorCode === 0 ? true : null;
         } catch {
           this.close();
           return null;

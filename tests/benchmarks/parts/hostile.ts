@@ -88,8 +88,8 @@ async function measureNonReadingClients(
 async function sendCorruptedRequests(node: NodeAddress): Promise<void> {
   const random = seededRandom(1, 'damaged requests');
   // Use ListOffsets rather than Metadata, where a corrupted topic name would create a topic.
-  const asked = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
-  const whole = framesOf(listOffsetsApi, 7, { replicaId: -1, topics: [asked] });
+  const topicQuery = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
+  const validRequest = framesOf(listOffsetsApi, 7, { replicaId: -1, topics: [topicQuery] });
   for (let count = 0; count < damagedRequests; count += atOnce) {
     const sockets = await Promise.all(Array.from({ length: atOnce }, () => openSocket(node)));
     await Promise.all(
@@ -102,7 +102,7 @@ async function sendCorruptedRequests(node: NodeAddress): Promise<void> {
             };
             // The broker may close the connection, respond, or keep waiting for the rest of a truncated request.
             socket.once('data', end).once('close', end).setTimeout(200, end);
-            socket.write(mutateBytes(whole, random));
+            socket.write(mutateBytes(validRequest, random));
           }),
       ),
     );

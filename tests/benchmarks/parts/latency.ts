@@ -5,7 +5,7 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RecordCursor } from '../../../main/wire/records/record.ts';
 import { pollUntil } from '../clusters/cluster.ts';
-import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
+import { fetchPartitions, forEachCompleteBatch } from '../load/consume-load.ts';
 import { PacedProducer } from '../load/paced-producer.ts';
 import { createRecordValue } from '../load/values.ts';
 import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
@@ -99,10 +99,10 @@ async function readLeaderOf(
   const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
   if (positions.size === 0) return;
   while (!arrivals.isOver) {
-    const answer = await fetchPartitions(connection, view.topicId, positions);
+    const fetched = await fetchPartitions(connection, view.topicId, positions);
     const nowMs = performance.now();
-    for (const { partitionIndex, bytes } of answer) {
-      forEachWholeBatch(bytes, (batch) => {
+    for (const { partitionIndex, bytes } of fetched) {
+      forEachCompleteBatch(bytes, (batch) => {
         const cursor = new RecordCursor(batch);
         while (cursor.next()) arrivals.note(cursor.value()?.readUInt32BE(0) ?? -1, nowMs);
         positions.set(partitionIndex, batch.nextOffset);

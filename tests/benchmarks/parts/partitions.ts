@@ -76,7 +76,7 @@ export const manyPartitionsBenchmark: Benchmark = {
         pollMs,
       );
     };
-    const isWhole = (each: Partition): boolean => each.isrNodes.length === each.replicaNodes.length;
+    const isFullyInSync = (each: Partition): boolean => each.isrNodes.length === each.replicaNodes.length;
     const seconds = (sinceMs: number): number => (performance.now() - sinceMs) / 1000;
 
     let usedBefore = readCpuSeconds(cluster.pids());
@@ -84,9 +84,9 @@ export const manyPartitionsBenchmark: Benchmark = {
       const startedMs = performance.now();
       let slowest = 0;
       for (const name of names) {
-        const askedMs = performance.now();
+        const requestedMs = performance.now();
         await observer.requestTopic(name, options.partitions);
-        slowest = Math.max(slowest, seconds(askedMs));
+        slowest = Math.max(slowest, seconds(requestedMs));
       }
       note(create, slowest);
       await writeToEveryPartition(cluster.nodes, observer, names, patienceMs);
@@ -117,7 +117,7 @@ export const manyPartitionsBenchmark: Benchmark = {
       note(failover, seconds(killedMs));
       const restartedMs = performance.now();
       await cluster.start(victim);
-      await all('every replica in sync again', survivors, isWhole);
+      await all('every replica in sync again', survivors, isFullyInSync);
       note(back, seconds(restartedMs));
     });
     note(failoverCpu, readCpuSeconds(pids) - usedBefore);

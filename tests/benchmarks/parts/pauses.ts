@@ -49,7 +49,7 @@ async function whileJoining({ cluster, observer, note }: BenchmarkContext): Prom
       const startedMs = performance.now();
       const settled = new Set<string>();
       await Promise.all(
-        clients.map((client, index) => untilOneEach(client, groupId, `member-${index}`, topic, settled)),
+        clients.map((client, index) => joinUntilBalanced(client, groupId, `member-${index}`, topic, settled)),
       );
       note(joined, performance.now() - startedMs);
     });
@@ -62,8 +62,8 @@ async function coordinatorOf(nodes: readonly NodeAddress[], any: NodeAddress, gr
   const client = await connectClient(any);
   try {
     return await pollUntil('a coordinator', patienceMs, async () => {
-      const answer = await client.send(findCoordinatorApi, { keyType: 0, coordinatorKeys: [groupId] });
-      const id = answer.coordinators[0]?.errorCode === 0 ? answer.coordinators[0].nodeId : -1;
+      const response = await client.send(findCoordinatorApi, { keyType: 0, coordinatorKeys: [groupId] });
+      const id = response.coordinators[0]?.errorCode === 0 ? response.coordinators[0].nodeId : -1;
       return nodes.find((node) => node.id === id) ?? null;
     });
   } finally {
@@ -75,7 +75,7 @@ async function coordinatorOf(nodes: readonly NodeAddress[], any: NodeAddress, gr
  * Joins the group and sends heartbeats until every member owns exactly one partition. There are as many partitions as
  * members.
  */
-async function untilOneEach(
+async function joinUntilBalanced(
   client: RpcClient,
   groupId: string,
   memberId: string,
@@ -85,21 +85,21 @@ async function untilOneEach(
   type Owned = { readonly topicId: string; readonly partitions: readonly number[] }[];
   let [memberEpoch, owned]: [number, Owned] = [0, []];
   await pollUntil('one partition for each member', patienceMs, async () => {
-    const answer = await client.send(consumerGroupHeartbeatApi, {
+    const response = await client.send(consumerGroupHeartbeatApi, {
       groupId,
       memberId,
       memberEpoch,
       ...(memberEpoch === 0 ? { rebalanceTimeoutMs: 30_000, subscribedTopicNames: [topic] } : {}),
       topicPartitions: owned.map(({ topicId, partitions }) => ({ topicId, partitions: [...partitions] })),
     });
-    if (answer.errorCode !== 0) {
+    if (response.errorCode !== 0) {
       // Rejoin after any error, for example when the member was fenced or the coordinator is still loading.
       [memberEpoch, owned] = [0, []];
       settled.delete(memberId);
       return null;
     }
-    memberEpoch = answer.memberEpoch;
-    owned = answer.assignment?.topicPartitions.map((each) => ({ ...each })) ?? owned;
+    memberEpoch = response.memberEpoch;
+    owned = response.assignment?.topicPartitions.map((each) => ({ ...each })) ?? owned;
     if (owned.flatMap(({ partitions }) => partitions).length === 1) settled.add(memberId);
     else settled.delete(memberId);
     return settled.size === members ? true : null;

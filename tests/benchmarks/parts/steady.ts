@@ -4,7 +4,7 @@
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
+import { fetchPartitions, forEachCompleteBatch } from '../load/consume-load.ts';
 import { runSteadyLoad, type SteadyLoadOptions } from '../load/steady-load.ts';
 import { createRecordValue, recordBytes } from '../load/values.ts';
 import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
@@ -110,10 +110,10 @@ class Reader {
     const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
     if (positions.size === 0) return;
     for (let wasEmpty = false; !this.#isOver || !wasEmpty;) {
-      const answer = await fetchPartitions(client, view.topicId, positions);
-      wasEmpty = answer.length === 0;
-      for (const { partitionIndex, bytes } of answer) {
-        forEachWholeBatch(bytes, (batch) => {
+      const fetched = await fetchPartitions(client, view.topicId, positions);
+      wasEmpty = fetched.length === 0;
+      for (const { partitionIndex, bytes } of fetched) {
+        forEachCompleteBatch(bytes, (batch) => {
           this.#records += batch.nextOffset - (positions.get(partitionIndex) ?? 0);
           positions.set(partitionIndex, batch.nextOffset);
         });

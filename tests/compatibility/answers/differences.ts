@@ -27,7 +27,7 @@ export function compareResponses(
     // A missing response is recorded as a string, such as "no answer". The types therefore differ if only one cluster
     // responded.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
-    return differentLeaves(at, leavesOf(answer), leavesOf(theirs));
+    return compareFields(at, flattenFields(answer), flattenFields(theirs));
   });
   const asked = new Set(ours.map(({ step }) => step));
   const left = kafkas.filter(({ step }) => !asked.has(step));
@@ -41,7 +41,7 @@ export function compareResponses(
   ];
 }
 
-function differentLeaves(at: string, ours: Leaves, kafkas: Leaves): ResponseDifference[] {
+function compareFields(at: string, ours: Leaves, kafkas: Leaves): ResponseDifference[] {
   const paths = new Set([...kafkas.keys(), ...ours.keys()]);
   return [...paths].flatMap((path) => {
     const [a, b] = [ours.get(path) ?? absent, kafkas.get(path) ?? absent];
@@ -49,7 +49,7 @@ function differentLeaves(at: string, ours: Leaves, kafkas: Leaves): ResponseDiff
   });
 }
 
-function leavesOf(answer: unknown): Leaves {
+function flattenFields(answer: unknown): Leaves {
   const leaves = new Map<string, string>();
   collect(answer, '', leaves);
   return leaves;
@@ -59,7 +59,7 @@ function collect(value: unknown, path: string, leaves: Map<string, string>): voi
   if (Array.isArray(value) && value.some((each) => typeof each === 'object' && each !== null)) {
     const seen = new Map<string, number>();
     for (const [index, each] of value.entries()) {
-      const name = nameOf(each) ?? String(index);
+      const name = entryKeyOf(each) ?? String(index);
       const before = seen.get(name) ?? 0;
       seen.set(name, before + 1);
       collect(each, `${path}[${name}${before === 0 ? '' : `, ${before + 1}.`}]`, leaves);
@@ -77,7 +77,7 @@ function collect(value: unknown, path: string, leaves: Map<string, string>): voi
  * Returns the key by which an array entry is matched with its counterpart in the other cluster's response. The key is
  * usually the entry's first string or number field, not counting error fields.
  */
-function nameOf(row: unknown): string | null {
+function entryKeyOf(row: unknown): string | null {
   if ('acls' in (row as object)) return JSON.stringify({ ...(row as object), acls: undefined });
   if ('principal' in (row as object)) return JSON.stringify(row);
   if ('resourceType' in (row as object) && 'resourceName' in (row as object)) {

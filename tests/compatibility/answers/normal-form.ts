@@ -28,7 +28,7 @@ const clockUntilMs = Date.UTC(2050, 0, 1);
 const generatedFields: ReadonlySet<string> = new Set(['producerId', 'sessionId', 'subscriptionId']);
 
 /** Fields that are ignored because they depend on the cluster's uptime, its disk or a secret key. */
-const incidental: ReadonlySet<string> = new Set([
+const ignoredFields: ReadonlySet<string> = new Set([
   'DescribeQuorum.highWatermark',
   'DescribeQuorum.logEndOffset',
   'DescribeQuorum.leaderEpoch',
@@ -54,7 +54,7 @@ const dashedUuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 export class ResponseNormalizer {
   readonly #nodes: readonly NodeAddress[];
   /** The placeholder for each random value, numbered in order of first appearance. */
-  readonly #known = new Map<string, string>();
+  readonly #placeholders = new Map<string, string>();
 
   constructor(nodes: readonly NodeAddress[]) {
     this.#nodes = nodes;
@@ -75,7 +75,8 @@ export class ResponseNormalizer {
 
   text(text: string): string {
     let result = text.replaceAll(dashedUuid, (uuid) => this.alias('uuid', uuid));
-    for (const [key, alias] of this.#known) if (key.startsWith('id:')) result = result.replaceAll(key.slice(3), alias);
+    for (const [key, alias] of this.#placeholders)
+      if (key.startsWith('id:')) result = result.replaceAll(key.slice(3), alias);
     for (const { id, port, controllerPort, loginPort } of this.#nodes) {
       result = result.replaceAll(new RegExp(`\\b${port}\\b`, 'g'), `<port ${id}>`);
       result = result.replaceAll(new RegExp(`\\b${controllerPort}\\b`, 'g'), `<controller port ${id}>`);
@@ -91,11 +92,11 @@ export class ResponseNormalizer {
 
   private alias(kind: string, value: string): string {
     const key = `${kind}:${value}`;
-    const known = this.#known.get(key);
+    const known = this.#placeholders.get(key);
     if (known !== undefined) return known;
-    const count = [...this.#known.keys()].filter((each) => each.startsWith(`${kind}:`)).length;
+    const count = [...this.#placeholders.keys()].filter((each) => each.startsWith(`${kind}:`)).length;
     const alias = `<${kind} ${count + 1}>`;
-    this.#known.set(key, alias);
+    this.#placeholders.set(key, alias);
     return alias;
   }
 
@@ -111,7 +112,7 @@ export class ResponseNormalizer {
   private value(name: string, field: Field, version: number, value: unknown, apiName: string): unknown {
     if (value === null || value === undefined) return null;
     const { element, kind } = field;
-    if (incidental.has(`${apiName}.${name}`)) return '<any>';
+    if (ignoredFields.has(`${apiName}.${name}`)) return '<any>';
     if (kind === 'struct') return this.struct(element as Fields, version, value as Values, apiName);
     if (kind !== 'array') return this.primitive(name, kind, value);
     const items = value as readonly unknown[];

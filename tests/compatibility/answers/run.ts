@@ -50,21 +50,21 @@ async function main(): Promise<number> {
   const kafkas =
     jars === undefined
       ? readRecording(file)
-      : await answersOf((place) => startApacheKafka(resolve(jars), buildClusterOptions(place)), chosen);
+      : await recordScenarios((place) => startApacheKafka(resolve(jars), buildClusterOptions(place)), chosen);
   if (values.record) {
     // Keep the recorded responses of scenarios that did not run this time.
     const before = existsSync(file) ? [...readRecording(file)] : [];
     writeRecording(file, new Map([...before, ...kafkas]));
     console.log(`${[...kafkas.values()].flat().length} answers are in ${file}`);
   }
-  const ours = await answersOf((place) => startHighwater(buildClusterOptions(place)), chosen);
+  const ours = await recordScenarios((place) => startHighwater(buildClusterOptions(place)), chosen);
   const differences = [...ours].flatMap(([name, notes]) => compareResponses(name, notes, kafkas.get(name) ?? []));
   return report(differences, [...ours.values()].flat().length, values.all);
 }
 
-type Wanted = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
+type ScenarioSelection = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
 
-function scenariosOf({ seeds, count, sequences: wanted }: Wanted): readonly RequestScenario[] {
+function scenariosOf({ seeds, count, sequences: wanted }: ScenarioSelection): readonly RequestScenario[] {
   if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => randomSequences.map((each) => each(seed)));
   return seeds === undefined
     ? scenarios
@@ -78,16 +78,16 @@ function seedsIn(range: string): number[] {
 
 type Start = (place: ClusterSetup) => Promise<BenchmarkCluster>;
 
-async function answersOf(start: Start, chosen: readonly RequestScenario[]): Promise<RecordedStepsByScenario> {
+async function recordScenarios(start: Start, chosen: readonly RequestScenario[]): Promise<RecordedStepsByScenario> {
   const recording = new Map<string, readonly RecordedStep[]>();
   for (const place of clusterSetups) {
     const those = chosen.filter((scenario) => (scenario.place ?? 'one node') === place);
-    if (those.length > 0) await askAll(await start(place), those, recording);
+    if (those.length > 0) await runScenariosOnCluster(await start(place), those, recording);
   }
   return recording;
 }
 
-async function askAll(
+async function runScenariosOnCluster(
   cluster: BenchmarkCluster,
   chosen: readonly RequestScenario[],
   recording: Map<string, readonly RecordedStep[]>,
@@ -103,9 +103,9 @@ async function askAll(
   }
 }
 
-function report(differences: readonly ResponseDifference[], count: number, isWhole: boolean): number {
+function report(differences: readonly ResponseDifference[], count: number, includesExplained: boolean): number {
   const unexplained = differences.filter((each) => findKnownDifferenceReason(each) === null);
-  for (const each of mergeDifferencesAcrossVersions(isWhole ? differences : unexplained)) {
+  for (const each of mergeDifferencesAcrossVersions(includesExplained ? differences : unexplained)) {
     console.log(`${each.at}\n    ours   ${each.ours}\n    Kafka  ${each.kafkas}`);
     const reason = findKnownDifferenceReason(each);
     if (reason !== null) console.log(`    ${reason}`);

@@ -45,7 +45,7 @@ type AskOptions = {
   readonly timeoutMs?: number;
 };
 
-const answerTimeoutMs = 15_000;
+const responseTimeoutMs = 15_000;
 const setupTimeoutMs = 30_000;
 const closes = 'closes the connection';
 const silent = 'no answer';
@@ -53,14 +53,14 @@ const silent = 'no answer';
 export class ScenarioClient {
   readonly notes: RecordedStep[] = [];
   readonly nodes: readonly NodeAddress[];
-  readonly #form: ResponseNormalizer;
-  readonly #asker: 'guest' | 'super user';
+  readonly #normalizer: ResponseNormalizer;
+  readonly #defaultUser: 'guest' | 'super user';
   readonly #connections = new Map<string, RawClient>();
 
   constructor(nodes: readonly NodeAddress[], asker: 'guest' | 'super user' = 'super user') {
     this.nodes = nodes;
-    this.#asker = asker;
-    this.#form = new ResponseNormalizer(nodes);
+    this.#defaultUser = asker;
+    this.#normalizer = new ResponseNormalizer(nodes);
   }
 
   static async answersTo(scenario: RequestScenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
@@ -84,9 +84,9 @@ export class ScenarioClient {
     body: Writable<Q>,
     options: AskOptions = {},
   ): Promise<P | null> {
-    const answer = await this.exchange(api, version, body, { as: this.#asker, ...options });
-    const told = typeof answer === 'string' ? answer : this.#form.of(api as Api, version, answer);
-    this.note(`${step} (${api.name} ${version})`, told);
+    const answer = await this.exchange(api, version, body, { as: this.#defaultUser, ...options });
+    const normalized = typeof answer === 'string' ? answer : this.#normalizer.of(api as Api, version, answer);
+    this.note(`${step} (${api.name} ${version})`, normalized);
     return typeof answer === 'string' ? null : answer;
   }
 
@@ -123,7 +123,7 @@ export class ScenarioClient {
       const found = await this.unrecorded(api, version, body);
       return isSettled(found) ? found : null;
     });
-    this.note(`${step} (${api.name} ${version})`, this.#form.of(api as Api, version, answer));
+    this.note(`${step} (${api.name} ${version})`, this.#normalizer.of(api as Api, version, answer));
     return answer;
   }
 
@@ -160,7 +160,7 @@ export class ScenarioClient {
    * mentions the id first.
    */
   registerId(text: string): string {
-    this.#form.registerId(text);
+    this.#normalizer.registerId(text);
     return text;
   }
 
@@ -247,7 +247,7 @@ export class ScenarioClient {
       if (connection.isClosed) return closes;
       throw error;
     });
-    const answer = await within(answered, options.timeoutMs ?? answerTimeoutMs);
+    const answer = await within(answered, options.timeoutMs ?? responseTimeoutMs);
     if (answer === closes || answer === silent) {
       connection.close();
       this.#connections.delete(name);

@@ -136,7 +136,7 @@ async function send(
     timeoutMs: 8000,
     topicData: [{ name: topic, partitionData: [{ index: partition, records: batch }] }],
   };
-  const first = (answer: { responses: readonly { partitionResponses: readonly Answer[] }[] }) =>
+  const first = (answer: { responses: readonly { partitionResponses: readonly PartitionProduceResult[] }[] }) =>
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
@@ -149,7 +149,7 @@ async function send(
   return baseOffset;
 }
 
-type Answer = { readonly errorCode: number; readonly baseOffset: number };
+type PartitionProduceResult = { readonly errorCode: number; readonly baseOffset: number };
 const outOfOrderSequence = 45;
 
 /**

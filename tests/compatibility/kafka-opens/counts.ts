@@ -10,10 +10,17 @@ export type RecordCountComparison = {
 
 export function compareRecordCounts(label: string, before: ClusterState, after: ClusterState): RecordCountComparison {
   const names = [...new Set([...Object.keys(before.topics), ...Object.keys(after.topics)])].sort();
-  return { label, topics: names.map((name) => ({ name, before: held(before, name), after: held(after, name) })) };
+  return {
+    label,
+    topics: names.map((name) => ({
+      name,
+      before: formatRecordCount(before, name),
+      after: formatRecordCount(after, name),
+    })),
+  };
 }
 
-function held({ topics }: ClusterState, name: string): string {
+function formatRecordCount({ topics }: ClusterState, name: string): string {
   const partitions = topics[name]?.partitions;
   if (partitions === undefined) return 'not there';
   const ends = partitions.reduce((sum, { endOffset }) => sum + endOffset, 0);

@@ -30,9 +30,9 @@ export async function checkWithMetadataShell(
     const found = await listTopicsWithRetries(jars, join(folder, name), join(outputDirectory, `shell-${name}`));
     const strange = found.filter((topic) => !topics.includes(topic) && topic !== 'doomed');
     if (strange.length > 0) problems.push(`${name} holds ${strange.join(', ')}`);
-    const isWhole = name === '00000000000000000000.log';
+    const isFirstSegment = name === '00000000000000000000.log';
     const missing = topics.filter((topic) => !found.includes(topic));
-    if (isWhole && missing.length > 0) problems.push(`${name} lacks ${missing.join(', ')}`);
+    if (isFirstSegment && missing.length > 0) problems.push(`${name} lacks ${missing.join(', ')}`);
   }
   if (snapshots.length === 0) problems.push('the node has no snapshot of its metadata');
   return { files: snapshots.length + logs.length, problems };

@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
-import { wholeBatchSize } from '../../../main/wire/records/record-batch.ts';
+import { completeBatchSize } from '../../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import {
   createTopic,
@@ -164,7 +164,7 @@ function batchesSum(directory: string): string {
     if (!name.endsWith('.log')) continue;
     const log = readFileSync(join(directory, name));
     let end = 0;
-    for (let size = 0; (size = wholeBatchSize(log, end)) > 0;) end += size;
+    for (let size = 0; (size = completeBatchSize(log, end)) > 0;) end += size;
     hash.update(log.subarray(0, end));
     bytes += end;
   }

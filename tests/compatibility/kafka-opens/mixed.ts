@@ -14,15 +14,15 @@ const partitions = [0, 1, 2];
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 export function runRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
-  return exchanged(setting, nodeIds, []);
+  return runNodeSwaps(setting, nodeIds, []);
 }
 
 /** Runs the rolling swap between Highwater and Kafka on two of the three nodes, with TLS and SASL between the nodes. */
 export function runSecuredRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
-  return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
+  return runNodeSwaps(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
 
-async function exchanged(
+async function runNodeSwaps(
   { jars, directory, say }: StageContext,
   ids: readonly number[],
   options: readonly string[],
@@ -33,13 +33,13 @@ async function exchanged(
   try {
     const producer = await fillCluster(wire);
     await cluster.untilInSync();
-    const before = untouched(await readClusterState(wire, read));
+    const before = withoutPlainTopic(await readClusterState(wire, read));
     const written = new Map<string, number>();
     for (const isToKafka of [true, false]) {
       for (const id of ids) {
         await cluster.exchange(id, isToKafka ? 'kafka' : 'ours', () => write(wire, producer, written));
         say(`node ${id} is ${isToKafka ? 'Kafka' : 'ours'}, in every ISR`);
-        problems.push(...(await takesPart(wire, id, isToKafka ? 'Kafka' : 'ours')));
+        problems.push(...(await checkLeadsAndVotes(wire, id, isToKafka ? 'Kafka' : 'ours')));
         await write(wire, producer, written);
       }
       const facts = await readClusterState(wire, read);
@@ -51,7 +51,7 @@ async function exchanged(
       );
       const where = isToKafka ? `nodes ${ids.join(', ')} are Kafka` : 'all nodes are ours again';
       problems.push(...listDifferences(ends, served).map((line) => `${where}: end of ${line}`));
-      problems.push(...listDifferences(before, untouched(facts)).map((line) => `${where}: ${line}`));
+      problems.push(...listDifferences(before, withoutPlainTopic(facts)).map((line) => `${where}: ${line}`));
       say(`${where}; ends ${Object.values(served).join(', ')}`);
     }
   } finally {
@@ -61,7 +61,7 @@ async function exchanged(
 }
 
 /** Returns the cluster state without the topic `plain`, which keeps receiving writes while nodes are swapped. */
-function untouched(facts: ClusterState): ClusterState {
+function withoutPlainTopic(facts: ClusterState): ClusterState {
   const { plain: _, ...topics } = facts.topics;
   return { ...facts, topics };
 }
@@ -78,7 +78,7 @@ async function write(
 }
 
 /** Checks that the node leads its preferred partitions, and is either the quorum's leader or a caught-up voter. */
-async function takesPart(wire: RetryingClient, id: number, product: string): Promise<string[]> {
+async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<string[]> {
   await retry('the preferred leaders', async () => {
     const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });
     throwOnError('ElectLeaders', answer.errorCode);

@@ -20,7 +20,7 @@ export const nodeIds = [1, 2, 3] as const;
  * Configs for both Highwater and Kafka nodes. Internal topics are small, and timeouts are long so that three JVMs
  * starting at once on a busy machine still form a quorum.
  */
-export const sharedConfigs: BrokerProperties = {
+export const commonBrokerConfigs: BrokerProperties = {
   'controller.quorum.election.timeout.ms': '4000',
   'controller.quorum.fetch.timeout.ms': '10000',
   'controller.quorum.request.timeout.ms': '10000',
@@ -52,7 +52,7 @@ export class HighwaterCluster {
   }
 
   static async up(directory: string, args: readonly string[]): Promise<HighwaterCluster> {
-    const configs = Object.entries(sharedConfigs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
+    const configs = Object.entries(commonBrokerConfigs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
     const all = ['up', '--json', '--data', directory, '--profile', 'kafka', ...configs, ...args];
     const supervisor = spawn(process.execPath, [resolveCliPath(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     killOnExit(supervisor);

@@ -18,7 +18,7 @@ import { runDumpLogSegments } from './dumps.ts';
 import { runDynamicVotersStage } from './dynamic-voters.ts';
 import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
 import {
-  sharedConfigs,
+  commonBrokerConfigs,
   spawnJava,
   nodeIds,
   HighwaterCluster,
@@ -109,10 +109,10 @@ async function runHandoverStage(
   const copy = join(directory, 'kafka');
   cpSync(original, copy, { recursive: true });
   prepare(copy);
-  problems.push(...(await readByTools(setting, copy, isKilled, topicsOf(before))));
+  problems.push(...(await checkWithOfflineTools(setting, copy, isKilled, topicsOf(before))));
 
   const properties = nodeIds.map((id) => ours.properties(id, join(copy, `node-${id}`)));
-  const afterKafka = await inKafka(
+  const afterKafka = await verifyOnKafka(
     { ...setting, directory: copy },
     { properties, wire, before, producer, isKilled, problems },
   );
@@ -123,7 +123,9 @@ async function runHandoverStage(
     const served = await readClusterState(wire, read);
     setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
     problems.push(...listDifferences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
-    problems.push(...(await continued(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`));
+    problems.push(
+      ...(await checkProducerContinues(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`),
+    );
   } finally {
     await again.down();
   }
@@ -131,7 +133,7 @@ async function runHandoverStage(
 }
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
-async function readByTools(
+async function checkWithOfflineTools(
   { jars, directory, say }: StageContext,
   cluster: string,
   isKilled: boolean,
@@ -164,7 +166,7 @@ function topicsOf(facts: ClusterState): string[] {
  * Starts Kafka on Highwater's data directories, and checks that Kafka serves the same data and accepts further writes.
  * Returns the cluster's final state.
  */
-async function inKafka(
+async function verifyOnKafka(
   { jars, directory, say, handedOver }: StageContext,
   run: {
     properties: readonly BrokerProperties[];
@@ -183,7 +185,7 @@ async function inKafka(
     const served = await readClusterState(wire, read);
     handedOver(`Highwater ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
     problems.push(...listDifferences(run.before, served).map((line) => `Kafka: ${line}`));
-    problems.push(...(await continued(wire, producer, served)).map((line) => `Kafka: ${line}`));
+    problems.push(...(await checkProducerContinues(wire, producer, served)).map((line) => `Kafka: ${line}`));
     await createTopic(wire, 'made-by-kafka', 2, { 'max.message.bytes': '200000' });
     await produceBatch(wire, producer, 'made-by-kafka', 1, 'snappy');
     const other = await initIdempotentProducer(wire);
@@ -195,7 +197,11 @@ async function inKafka(
   }
 }
 
-function continued(wire: RetryingClient, producer: IdempotentProducerState, facts: ClusterState): Promise<string[]> {
+function checkProducerContinues(
+  wire: RetryingClient,
+  producer: IdempotentProducerState,
+  facts: ClusterState,
+): Promise<string[]> {
   return checkProducerState(
     wire,
     producer,
@@ -234,7 +240,7 @@ async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageC
       handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
       problems.push(...listDifferences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
-      problems.push(...(await continued(ours.wire, copied, facts)).map((line) => `${label}: ${line}`));
+      problems.push(...(await checkProducerContinues(ours.wire, copied, facts)).map((line) => `${label}: ${line}`));
     } finally {
       await ours.down();
     }
@@ -259,7 +265,7 @@ function kafkaProperties(id: number, ports: readonly number[], logDir: string): 
     'inter.broker.listener.name': 'PLAINTEXT',
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
     'log.dirs': logDir,
-    ...sharedConfigs,
+    ...commonBrokerConfigs,
     'offsets.topic.replication.factor': '3',
     'transaction.state.log.replication.factor': '3',
     'min.insync.replicas': '2',

@@ -7,8 +7,8 @@ import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/
 import { RawClient } from '../../support/raw-client.ts';
 import { pause } from '../../benchmarks/clusters/cluster.ts';
 
-const answerTimeoutMs = 10_000;
-const patienceMs = 90_000;
+const responseTimeoutMs = 10_000;
+const retryTimeoutMs = 90_000;
 const pauseMs = 150;
 
 /** Thrown when a response contains an error code. */
@@ -25,7 +25,7 @@ export function throwOnError(what: string, errorCode: number): void {
 }
 
 /** Retries `attempt` until it succeeds. On timeout, the last failure is the error's cause. */
-export async function retry<T>(what: string, attempt: () => Promise<T>, timeoutMs = patienceMs): Promise<T> {
+export async function retry<T>(what: string, attempt: () => Promise<T>, timeoutMs = retryTimeoutMs): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
     try {
@@ -50,7 +50,7 @@ export class RetryingClient {
     let timer: NodeJS.Timeout | undefined;
     try {
       const late = new Promise<never>((_, reject) => {
-        timer = setTimeout(() => reject(new Error(`${address} did not answer ${api.name}`)), answerTimeoutMs);
+        timer = setTimeout(() => reject(new Error(`${address} did not answer ${api.name}`)), responseTimeoutMs);
       });
       return await Promise.race([client.ask(api, version, body), late]);
     } finally {

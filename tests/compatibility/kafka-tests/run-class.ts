@@ -28,8 +28,10 @@ export async function runKafkaTestClass(name: string, classPath: string, tests: 
     child.on('close', () => resolve());
   });
   clearTimeout(timer);
-  const told = output.split('\n').flatMap((line) => (line.startsWith('test ') ? [line.slice('test '.length)] : []));
-  const outcomes = told.map((line) => classifyResult(JSON.parse(line) as RawTestResult));
+  const resultLines = output
+    .split('\n')
+    .flatMap((line) => (line.startsWith('test ') ? [line.slice('test '.length)] : []));
+  const outcomes = resultLines.map((line) => classifyResult(JSON.parse(line) as RawTestResult));
   if (child.exitCode === 0) return outcomes;
   const end = `ended with ${child.exitCode ?? child.signalCode}: ${errors}`;
   return [...outcomes, { className: name, name: 'the rest of it', id: name, is: 'failed', reason: end }];

@@ -32,7 +32,7 @@ export function compareResults(
       const ourText = each.is === 'ok' ? each.answer : `FAILED: ${each.why}`;
       const theirText = theirs.is === 'ok' ? theirs.answer : `FAILED: ${theirs.why}`;
       if (ourText === theirText) return [];
-      const [onlyOurs, onlyTheirs] = apart(ourText.split('\n'), theirText.split('\n'));
+      const [onlyOurs, onlyTheirs] = diffLines(ourText.split('\n'), theirText.split('\n'));
       if (onlyOurs.length === 0 && onlyTheirs.length === 0) {
         const because = 'the same lines in another order';
         return [{ program: program.name, case: each.name, ours: [], kafkas: [], reason: because }];
@@ -57,7 +57,7 @@ export function countComparedCases(ours: readonly ProgramResult[], kafkas: reado
  * Returns two lists: the lines that only `a` has, and the lines that only `b` has. A repeated line counts once per
  * occurrence.
  */
-function apart(a: readonly string[], b: readonly string[]): [string[], string[]] {
+function diffLines(a: readonly string[], b: readonly string[]): [string[], string[]] {
   const minus = (from: readonly string[], what: readonly string[]): string[] => {
     const left = [...what];
     return from.filter((line) => {

@@ -66,8 +66,8 @@ export async function runCases(
 }
 
 /** Throws an error that contains `what` and `found` if the condition is false. */
-export function expectThat(isSo: boolean, what: string, found: string): void {
-  if (!isSo) throw new Error(`expected ${what}; found: ${found}`);
+export function expectThat(isSatisfied: boolean, what: string, found: string): void {
+  if (!isSatisfied) throw new Error(`expected ${what}; found: ${found}`);
 }
 
 export function expectMatch(text: string, ...patterns: readonly RegExp[]): void {

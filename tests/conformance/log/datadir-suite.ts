@@ -71,7 +71,7 @@ function checkNode(
   const findAll = (phase: string, logs: ReadonlyMap<string, PartitionLog>): void => {
     for (const [partition, facts] of partitions) {
       const log = partition === '__cluster_metadata-0' ? metadata : logs.get(partition);
-      const problem = log === undefined ? 'is missing' : compare(factsOf(testDisk.disk, log), facts as JsonObject);
+      const problem = log === undefined ? 'is missing' : compare(describeLog(testDisk.disk, log), facts as JsonObject);
       report(problem === null, `datadir/${name}/${partition}${phase}`, problem ?? undefined);
     }
   };
@@ -82,7 +82,7 @@ function checkNode(
   for (const [partition, facts] of partitions) {
     const log = again.logs.get(partition);
     if (log === undefined) continue;
-    const problem = compare(factsOf(testDisk.disk, log), facts as JsonObject);
+    const problem = compare(describeLog(testDisk.disk, log), facts as JsonObject);
     report(problem === null, `datadir/${name}/${partition} after our clean stop`, problem ?? undefined);
   }
   again.abandon();
@@ -117,7 +117,7 @@ function openDirectory({ disk, root }: TestDisk, nodeId: number): LogDirectory {
   });
 }
 
-function factsOf(disk: Disk, log: PartitionLog): JsonObject {
+function describeLog(disk: Disk, log: PartitionLog): JsonObject {
   log.updateHighWatermark(log.logEndOffset);
   const hash = createHash('sha256');
   const counts = { batches: 0, controlBatches: 0, records: 0, readable: 0 };

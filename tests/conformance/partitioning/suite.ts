@@ -56,7 +56,7 @@ function checkCoordinator(entry: JsonObject): JsonObject {
  * Returns 'refused' if `action` throws ProtocolError, and otherwise describes what happened. Highwater throws
  * ProtocolError where Kafka throws IllegalArgumentException or BufferUnderflowException.
  */
-function refusal(action: () => unknown): Json {
+function describeRejection(action: () => unknown): Json {
   try {
     return `${String(action())} was read`;
   } catch (error) {
@@ -132,7 +132,7 @@ const checks: Readonly<Record<string, Check>> = {
   }),
   badVarints: (entry) => {
     const names = Object.keys(entry).filter((name) => name !== 'hex');
-    return Object.fromEntries(names.map((name) => [name, refusal(() => badReads[name]?.(reader(entry)))]));
+    return Object.fromEntries(names.map((name) => [name, describeRejection(() => badReads[name]?.(reader(entry)))]));
   },
   uuid: (entry) => {
     const text = entry['text'] as string;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { ConformanceSuite } from '../suite.ts';
 import {
   leaderAppendSuite,
-  batchesSuite,
+  recordBatchFormatSuite,
   invalidBatchesSuite,
   kraftControlSuite,
   legacyFormatsSuite,
@@ -25,7 +25,7 @@ function outcome(suite: ConformanceSuite): { passed: number; failures: string[] 
 
 test.each([
   {
-    suite: batchesSuite,
+    suite: recordBatchFormatSuite,
     count: 146,
     fact: 'reads and builds format 2 batches as Kafka does',
   },

@@ -57,7 +57,7 @@ function bytesOf(line: JsonObject, name: string): Buffer {
   return Buffer.from(line[name] as string, 'hex');
 }
 
-export const batchesSuite = suiteOf('record batches', 'batches.jsonl.gz', checkBatches);
+export const recordBatchFormatSuite = suiteOf('record batches', 'batches.jsonl.gz', checkBatches);
 export const legacyFormatsSuite = suiteOf('old message formats', 'legacy.jsonl.gz', checkBatches);
 export const kraftControlSuite = suiteOf('kraft control records', 'kraft-control.jsonl.gz', (line) => {
   return checkBatches(line) ?? checkControlRewrite(line);
@@ -66,7 +66,7 @@ export const leaderAppendSuite = suiteOf('append as leader', 'append.jsonl.gz', 
 export const invalidBatchesSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
 
 export const recordSuites: readonly ConformanceSuite[] = [
-  batchesSuite,
+  recordBatchFormatSuite,
   legacyFormatsSuite,
   kraftControlSuite,
   leaderAppendSuite,

@@ -10,10 +10,10 @@ import {
   type SerializedRegistryRecord,
 } from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
-import { restCases, type RestCase } from './golden-cases.ts';
+import { recordedRestCases, type RestCase } from './golden-cases.ts';
 
 /** The cases in which Highwater's response deliberately differs from that of Confluent's registry, by case number. */
-const explained: ReadonlyMap<number, string> = new Map([
+const intentionalDifferences: ReadonlyMap<number, string> = new Map([
   [1, 'no NOOP record is written at startup, because the log end offset is requested instead'],
   [12, 'the commit id differs'],
   [139, 'a schema found by equivalence is returned like any other, without a timestamp or deletion flag'],
@@ -70,13 +70,13 @@ function withoutMessages(response: unknown): unknown {
 }
 
 // The cases run in order, because each depends on the state left by earlier ones.
-test.each(restCases.filter(({ about }) => !httpLayerCases.has(about)))(
+test.each(recordedRestCases.filter(({ about }) => !httpLayerCases.has(about)))(
   'responds like Confluent’s registry in case $n ($group: $about)',
   async (restCase) => {
     const before = log.length;
     const { status, response } = await sendRequest(restCase);
     const written = log.slice(before).map(({ key, value }) => [key, value]);
-    if (explained.has(restCase.n)) return;
+    if (intentionalDifferences.has(restCase.n)) return;
     expect({ status, response: withoutMessages(response) }).toEqual({
       status: restCase.status,
       response: restCase.response,
@@ -108,7 +108,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
 
 test('replaying the records that Confluent’s registry wrote yields the same state as handling the requests', () => {
   const takenOver = new RegistryState();
-  for (const [key, value] of restCases.flatMap(({ writes }) => writes ?? [])) {
+  for (const [key, value] of recordedRestCases.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({
       key: JSON.stringify(key),
       value: value === null ? null : JSON.stringify(value),

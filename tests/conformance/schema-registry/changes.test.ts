@@ -7,7 +7,7 @@ import { compatibilityCases, type CompatibilityCase } from './golden-cases.ts';
  * The cases in which Highwater's compatibility result deliberately differs from that of Confluent's registry, by case
  * number.
  */
-const ours = new Map([
+const intentionalDifferences = new Map([
   [
     399,
     {
@@ -28,7 +28,7 @@ const ours = new Map([
  * Returns the type and path of each incompatibility. They are sorted, because Confluent's registry lists them in hash
  * map order.
  */
-function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
+function listIncompatibilities(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   return (
     reader
       .incompatibilities(writer, false)
@@ -47,10 +47,13 @@ test.each(compatibilityCases)(
   (change) => {
     const parse = (text: string) => parseSchema(change.format, text, { references: [], isNew: true });
     const [old, next] = [parse(change.old), parse(change.new)];
-    const { backward, forward } = ours.get(change.n)?.verdict ?? {
+    const { backward, forward } = intentionalDifferences.get(change.n)?.verdict ?? {
       backward: expected(change.backwardErrors),
       forward: expected(change.forwardErrors),
     };
-    expect({ backward: judged(next, old), forward: judged(old, next) }).toEqual({ backward, forward });
+    expect({ backward: listIncompatibilities(next, old), forward: listIncompatibilities(old, next) }).toEqual({
+      backward,
+      forward,
+    });
   },
 );

@@ -137,7 +137,7 @@ function differs(actual: Buffer, expectedHex: string): string | null {
   return hex === expectedHex ? null : `framed as ${hex} instead of ${expectedHex}`;
 }
 
-function checkWholeFrame(line: JsonObject): string | null {
+function checkRequestOrResponseFrame(line: JsonObject): string | null {
   const api = requireApiByKey(line['key'] as number);
   const version = line['version'] as number;
   const correlationId = line['correlationId'] as number;
@@ -190,7 +190,7 @@ export const wireSuite: ConformanceSuite = {
         const label = [line['api'], line['type'], line['version'], line['case']].map(text).join(' ');
         const name = `wire/${file}:${index + 1} ${label}`;
         if (file === 'frames.jsonl.gz') {
-          attempt(report, name, () => checkWholeFrame(line));
+          attempt(report, name, () => checkRequestOrResponseFrame(line));
           return;
         }
         const type = line['type'];

@@ -148,14 +148,14 @@ class CorruptingCluster {
   serve(connection: Connection): void {
     const splitter = new FrameSplitter({ frameBytesMax: 1024 * 1024 });
     connection.handle({
-      onData: (chunk) => splitter.push(chunk, (frame) => this.#answer(connection, frame)),
+      onData: (chunk) => splitter.push(chunk, (frame) => this.#respond(connection, frame)),
       onClose: () => undefined,
       onDrain: () => undefined,
     });
   }
 
   /** Builds a random schema-valid response. Most error codes are zero, so that the client reads the other fields. */
-  #nonsense(api: Api, version: number): object {
+  #randomResponse(api: Api, version: number): object {
     const clearErrors = (value: unknown): unknown => {
       if (Array.isArray(value)) return value.map(clearErrors);
       if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
@@ -168,7 +168,7 @@ class CorruptingCluster {
     return clearErrors(generateRandomStruct(api.response.fields, version, this.#random, words)) as object;
   }
 
-  #answer(connection: Connection, frame: Buffer): void {
+  #respond(connection: Connection, frame: Buffer): void {
     const random = this.#random;
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
@@ -178,7 +178,7 @@ class CorruptingCluster {
     const isDiscovery = discoveryApis.has(api.key) && random.below(40) > 0;
     const isRight = this.isHealthy || isDiscovery || random.below(4) === 0;
     const version = header.apiVersion;
-    const value = (isRight ? correctResponse(api, version) : null) ?? this.#nonsense(api, version);
+    const value = (isRight ? correctResponse(api, version) : null) ?? this.#randomResponse(api, version);
     const begin = Buffer.alloc(responseHeaderVersion(api, version) === 0 ? 4 : 5);
     begin.writeInt32BE(header.correlationId);
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
@@ -203,7 +203,7 @@ class CorruptingCluster {
 }
 
 /** The first version of FindCoordinator that returns several coordinators at once. */
-const batchedFrom = 4;
+const firstBatchedFindCoordinatorVersion = 4;
 const discoveryApis: ReadonlySet<number> = new Set([apiVersionsApi.key, metadataApi.key, findCoordinatorApi.key]);
 
 function correctResponse(api: Api, version: number): object | null {
@@ -217,7 +217,7 @@ function correctResponse(api: Api, version: number): object | null {
   }
   if (api.key === findCoordinatorApi.key) {
     const where = { nodeId: serverNode, host: `node-${serverNode}`, port };
-    return version < batchedFrom ? where : { coordinators: [{ key: 'group', ...where }] };
+    return version < firstBatchedFindCoordinatorVersion ? where : { coordinators: [{ key: 'group', ...where }] };
   }
   if (api.key !== metadataApi.key) return null;
   const replicas = { replicaNodes: [serverNode], isrNodes: [serverNode] };

@@ -23,7 +23,7 @@ const topicCount = 3;
  * checksum protects that field. A follower of the metadata log would accept the value, and would later exit rather than
  * truncate records that it considers committed.
  */
-function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
+function keepsHighWatermarkSafe({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;
   const highWatermarkIn = (answer: Buffer): number => {
     const reader = new WireReader(Buffer.from(answer));
@@ -40,7 +40,7 @@ function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer)
 async function run(random: Random): Promise<number> {
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
-  corrupter.allowsCorruption = isFair;
+  corrupter.allowsCorruption = keepsHighWatermarkSafe;
   const cluster = new SimulatedCluster(random.below(1e9), 3);
   cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
   cluster.wrapRuntime = (runtime) => ({

@@ -13,13 +13,13 @@ export function formatErrorWithStack(error: unknown): string {
 }
 
 export class CrashAndStallMonitor {
-  readonly #troubles: string[] = [];
+  readonly #problems: string[] = [];
   #busyFromMs = readProcessCpuMs();
   #secondFromMs = 0;
   #events = 0;
 
   trouble(what: string, error: unknown): void {
-    this.#troubles.push(`${what}: ${formatErrorWithStack(error)}`);
+    this.#problems.push(`${what}: ${formatErrorWithStack(error)}`);
   }
 
   /** Call this after each simulated event, with the current virtual time. It detects stalls and retry loops. */
@@ -30,7 +30,7 @@ export class CrashAndStallMonitor {
     const nowMs = readProcessCpuMs();
     const tookMs = nowMs - this.#busyFromMs;
     this.#busyFromMs = nowMs;
-    if (tookMs > stallMsMax) this.#troubles.push(`a standstill of ${Math.round(tookMs)} ms`);
+    if (tookMs > stallMsMax) this.#problems.push(`a standstill of ${Math.round(tookMs)} ms`);
   }
 
   /** Restarts the CPU timer, so that the test's own work does not count as a stall. */
@@ -53,7 +53,7 @@ export class CrashAndStallMonitor {
 
   /** Throws a FuzzFinding if the process has crashed or stalled. */
   check(corrupter: ResponseCorrupter): void {
-    if (this.#troubles.length === 0) return;
-    throw new FuzzFinding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);
+    if (this.#problems.length === 0) return;
+    throw new FuzzFinding(`${this.#problems.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);
   }
 }

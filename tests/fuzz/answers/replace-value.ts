@@ -4,7 +4,7 @@ import type { Random } from '../../../main/runtime/runtime.ts';
 import { pickRandom } from '../fuzz-target.ts';
 import { mutateBytes } from '../mutate.ts';
 
-type Place = { readonly holder: Record<string, unknown>; readonly name: string };
+type FieldLocation = { readonly holder: Record<string, unknown>; readonly name: string };
 
 const boundaryValues = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.MAX_SAFE_INTEGER];
 const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', '../..'];
@@ -14,7 +14,7 @@ const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', 
  * encoding the message throws.
  */
 export function replaceRandomValue(message: unknown, random: Random): unknown {
-  const places: Place[] = [];
+  const places: FieldLocation[] = [];
   collect(message, places);
   if (places.length === 0) throw new Error('there is nothing to exchange');
   const { holder, name } = pickRandom(random, places);
@@ -22,7 +22,7 @@ export function replaceRandomValue(message: unknown, random: Random): unknown {
   return message;
 }
 
-function collect(value: unknown, places: Place[]): void {
+function collect(value: unknown, places: FieldLocation[]): void {
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return;
   const holder = value as Record<string, unknown>;
   for (const name of Object.keys(holder)) {

@@ -86,9 +86,9 @@ function withOtherValue({ api, version }: SentRequest, response: Buffer, random:
 
 /** Tracks the requests on one connection, so that each response can be decoded and corrupted with the right schema. */
 export class ResponseInterceptor {
-  readonly #asked = new Map<number, SentRequest>();
+  readonly #pendingRequests = new Map<number, SentRequest>();
   readonly #requests = new FrameSplitter({ frameBytesMax });
-  readonly #answers = new FrameSplitter({ frameBytesMax });
+  readonly #responses = new FrameSplitter({ frameBytesMax });
   readonly #corrupter: ResponseCorrupter;
 
   constructor(corrupter: ResponseCorrupter) {
@@ -98,17 +98,17 @@ export class ResponseInterceptor {
   sent(chunk: Buffer): void {
     this.#requests.push(chunk, (frame) => {
       const { api, apiVersion, correlationId } = readRequestHeader(new WireReader(frame));
-      this.#asked.set(correlationId, { api, version: apiVersion });
+      this.#pendingRequests.set(correlationId, { api, version: apiVersion });
     });
   }
 
   /** Forwards each complete response in the chunk, possibly corrupted. */
-  received(chunk: Buffer, handOn: (chunk: Buffer) => void): void {
-    this.#answers.push(chunk, (frame) => {
+  received(chunk: Buffer, forward: (chunk: Buffer) => void): void {
+    this.#responses.push(chunk, (frame) => {
       const id = frame.readInt32BE(0);
-      const asked = this.#asked.get(id);
-      this.#asked.delete(id);
-      handOn(asked === undefined ? framed(frame, frame.length) : this.#corrupter.deliver(asked, frame));
+      const asked = this.#pendingRequests.get(id);
+      this.#pendingRequests.delete(id);
+      forward(asked === undefined ? framed(frame, frame.length) : this.#corrupter.deliver(asked, frame));
     });
   }
 }

@@ -16,7 +16,7 @@ type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 export class DrillNameValidator {
   readonly #file: DrillFile;
   readonly #problem: ReportProblem;
-  readonly #remembered = new Set<string>();
+  readonly #aliases = new Set<string>();
 
   constructor(file: DrillFile, problem: ReportProblem) {
     this.#file = file;
@@ -29,7 +29,7 @@ export class DrillNameValidator {
 
   /** Registers a name that a step defines with `as`. */
   remember(name: string): void {
-    this.#remembered.add(name);
+    this.#aliases.add(name);
   }
 
   /** Checks that the client exists and returns its name. */
@@ -57,8 +57,8 @@ export class DrillNameValidator {
       this.#problem(path, role);
       return null;
     }
-    if (role.kind === 'named' && !this.#remembered.has(role.name)) {
-      const known = [...this.#remembered];
+    if (role.kind === 'named' && !this.#aliases.has(role.name)) {
+      const known = [...this.#aliases];
       const hint = known.length === 0 ? 'no step before it has `as`' : `there are ${known.join(', ')}`;
       this.#problem(path, `"${text}" is neither a role nor a name that an earlier step set with \`as\` (${hint})`);
       return null;

@@ -49,7 +49,9 @@ function planAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
     const role = planning.names.role(who, path);
     return role === null ? null : { kind: 'broker', verb, who: role };
   }
-  return faultAction(step, path, planning) ?? wideAction(step, path, planning) ?? loadAction(step, path, planning);
+  return (
+    faultAction(step, path, planning) ?? waitOrClusterAction(step, path, planning) ?? loadAction(step, path, planning)
+  );
 }
 
 function faultAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
@@ -85,7 +87,7 @@ function planPeer(name: string, path: DrillValuePath, planning: PlanningContext)
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
-function wideAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
+function waitOrClusterAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: parseDurationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {

@@ -35,7 +35,7 @@ const verdict: DrillVerdict = {
   questions: [],
 };
 
-function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
+function createRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
   return {
     runId: 'a-1',
     drill: 'a',
@@ -98,8 +98,8 @@ function* withMarkupSomewhere(value: unknown): Generator<unknown> {
     return;
   }
   for (const [name, each] of Object.entries(value)) {
-    for (const spoilt of withMarkupSomewhere(each)) {
-      yield Array.isArray(value) ? value.with(Number(name), spoilt) : { ...value, [name]: spoilt };
+    for (const tampered of withMarkupSomewhere(each)) {
+      yield Array.isArray(value) ? value.with(Number(name), tampered) : { ...value, [name]: tampered };
     }
   }
 }
@@ -110,7 +110,7 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
   const tookMs = { detectionMs: 900, voteMs: null, metadataMs: 100, discoveryMs: 400, totalMs: 1500 };
   const rebalance = { kind: 'group.rebalancing', groupId: group, generation: 7, reason: 'a member left' } as const;
   const step = { index: 0, text: 'kill', kind: 'fault', startMs: 1, endMs: 2, outcome: 'done', detail: 'broker 1' };
-  const run = aRun({
+  const run = createRun({
     steps: [step as unknown as DrillRunRecord['steps'][number]],
     marks: [
       { ...mark, atMs: 1100, kind: 'error', text: 'NETWORK_EXCEPTION' },
@@ -135,11 +135,11 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
   });
   for (const told of ['generation 8', 'election of broker 2', 'kill']) expect(renderHtmlReport(run)).toContain(told);
   let written = 0;
-  for (const spoilt of withMarkupSomewhere(run) as Generator<DrillRunRecord>) {
+  for (const tampered of withMarkupSomewhere(run) as Generator<DrillRunRecord>) {
     for (const report of [renderHtmlReport, (each: DrillRunRecord) => renderJunitReport([each])]) {
       let text = '';
       try {
-        text = report(spoilt);
+        text = report(tampered);
         written += 1;
       } catch {
         // Throwing on a malformed run is acceptable.
@@ -152,7 +152,7 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
 
 it('draws a timeline lane for a transaction and marks its fencing', () => {
   const report = renderHtmlReport(
-    aRun({
+    createRun({
       events: events(
         [1000, { kind: 'transaction.began', ...identity, partitions }],
         [1200, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 2 }],
@@ -166,7 +166,7 @@ it('draws a timeline lane for a transaction and marks its fencing', () => {
 it('shows the phases of an outage and the election that the client waited for', () => {
   const mark = { client: 'checkout', partition: 'payments-0', count: 2, untilMs: 0 };
   const report = renderHtmlReport(
-    aRun({
+    createRun({
       marks: [
         { ...mark, atMs: 1100, kind: 'error', text: 'NETWORK_EXCEPTION' },
         { ...mark, atMs: 2400, kind: 'leader', text: 'leader is 2' },
@@ -199,7 +199,7 @@ it('shows the phases of an outage and the election that the client waited for', 
 });
 
 it('omits the outage and rebalance tables when there are none', () => {
-  const report = renderHtmlReport(aRun({}));
+  const report = renderHtmlReport(createRun({}));
   expect(report).not.toContain('Client outages');
   expect(report).not.toContain('<h2>Rebalances');
 });
@@ -217,7 +217,7 @@ it('shows a rebalance with its members and unassigned partitions, and escapes it
     partitions: numbers.length === 0 ? [] : [{ topic: 'payments', partitions: numbers }],
   });
   const report = renderHtmlReport(
-    aRun({
+    createRun({
       verdict: {
         ...verdict,
         groups: [
@@ -257,14 +257,14 @@ it('shows a rebalance with its members and unassigned partitions, and escapes it
 
 it('charts a producer that started after the first sample, with gaps for missing measurements', () => {
   const report = renderHtmlReport(
-    aRun({ samples: [{ atMs: 0, producers: {}, groups: {} }, sample(100, 5), sample(200, null), sample(300, 8)] }),
+    createRun({ samples: [{ atMs: 0, producers: {}, groups: {} }, sample(100, 5), sample(200, null), sample(300, 8)] }),
   );
   const chart = report.slice(report.indexOf('aria-label="Latency, p99"'));
   expect(/<path d="(M[^"]*)"/.exec(chart)?.[1]).toMatch(/^M[\d. ]+M[\d. ]+$/);
 });
 
 it('leads with one sentence and the main chart, and ends with the next drill', () => {
-  const report = renderHtmlReport(aRun({ drill: 'leader-crash', samples: [sample(100, 5)] }));
+  const report = renderHtmlReport(createRun({ drill: 'leader-crash', samples: [sample(100, 5)] }));
   const order = [
     'class="sentence"',
     'Acknowledged per second',
@@ -279,7 +279,7 @@ it('leads with one sentence and the main chart, and ends with the next drill', (
 });
 
 it("renders an incident as HTML sections, without embedding the terminal's text report", () => {
-  const [page = ''] = renderHtmlReport(aRun({ verdict: { ...verdict, incident } })).split('<details>');
+  const [page = ''] = renderHtmlReport(createRun({ verdict: { ...verdict, incident } })).split('<details>');
   expect(page).toContain('<b class="status">Found and fixed</b>');
   expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');
   expect(page).toContain('<td>500 ms</td><td><b>it is fenced</b></td>');

@@ -31,7 +31,7 @@ ${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${rehearsalCss}`;
 type Head = string | { readonly words: string };
 
 /** The maximum number of events in the summary. */
-const courseMax = 24;
+const keyEventsMax = 24;
 
 export function renderHtmlReport(run: DrillRunRecord, player: ReportPlayer | null = null): string {
   const { verdict } = run;
@@ -48,7 +48,7 @@ ${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : charts
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
 ${verdict === null ? '' : detailsHtml(verdict)}
 ${aboutHtml(run)}
-${courseHtml(run)}
+${keyEventsHtml(run)}
 <h2>Timeline</h2><div class="wide">${renderTimelineSvg(run, lanes)}</div>${legendHtml(lanes)}
 <h2>More charts</h2>${chartsHtml(false)}
 ${verdict === null ? '' : verdictHtml(verdict)}
@@ -79,7 +79,7 @@ function aboutHtml({ source }: DrillRunRecord): string {
 }
 
 /** Summarizes the run by its most important events. */
-function courseHtml(run: DrillRunRecord): string {
+function keyEventsHtml(run: DrillRunRecord): string {
   const narrator = new RunNarrator(run.topics);
   const lines = run.events
     .flatMap((event) => {
@@ -89,9 +89,9 @@ function courseHtml(run: DrillRunRecord): string {
     .sort((one, other) => one.atMs - other.atMs);
   if (lines.length === 0) return '';
   const items = lines
-    .slice(0, courseMax)
+    .slice(0, keyEventsMax)
     .map(({ atMs, sentence }) => `<li><time>${(atMs / 1000).toFixed(2)} s</time><span>${text(sentence)}</span></li>`);
-  const more = lines.length > courseMax ? `<p class="soft">And ${lines.length - courseMax} more, below.</p>` : '';
+  const more = lines.length > keyEventsMax ? `<p class="soft">And ${lines.length - keyEventsMax} more, below.</p>` : '';
   return `<h2>What happened</h2><ol class="course">${items.join('')}</ol>${more}`;
 }
 

@@ -5,7 +5,7 @@ import type { RehearsalResult } from '../../../contract/rehearsal-result.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import {
   buildComparisonRows,
-  describeCarryOver,
+  describeProductionRelevance,
   describeCloneDifferences,
   describeRehearsalScope,
 } from '../../timeline/rehearsal-words.ts';
@@ -24,7 +24,7 @@ export function rehearsalHtml(result: RehearsalResult): string {
   const list = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
   return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
-<p class="soft">${text(describeRehearsalScope(result))} ${text(describeCarryOver(result))}</p>
+<p class="soft">${text(describeRehearsalScope(result))} ${text(describeProductionRelevance(result))}</p>
 ${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeCloneDifferences(result))}`;
 }
 
@@ -47,6 +47,6 @@ export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): s
     ...list('Differences from the source', describeCloneDifferences(result)),
     '',
     describeRehearsalScope(result),
-    describeCarryOver(result),
+    describeProductionRelevance(result),
   ].join('\n');
 }

@@ -1,7 +1,7 @@
 // Renders a run's verdict and its event log as terminal text.
 
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
-import { describeWriteOutage } from '../../timeline/client-gaps.ts';
+import { classifyWriteOutage } from '../../timeline/client-gaps.ts';
 import { plural } from '../../timeline/format.ts';
 import { measureText, shortenedTimeoutsText } from '../../timeline/measure-words.ts';
 import { incidentText } from '../../incidents/incident-text.ts';
@@ -20,7 +20,7 @@ export function verdictText(verdict: DrillVerdict): string {
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
         `${each.failed} failed, ${fate}; ` +
-        `writes ${describeWriteOutage(each)} for ${ms(each.unavailableMs)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
+        `writes ${classifyWriteOutage(each)} for ${ms(each.unavailableMs)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
     );
   }
   for (const each of verdict.groups) {

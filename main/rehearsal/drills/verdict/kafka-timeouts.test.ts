@@ -8,7 +8,7 @@ import { planDrill } from '../plan-drill.ts';
 
 const drill = (name: string) =>
   planDrill(readFileSync(fileURLToPath(new URL(`../catalog/${name}.yaml`, import.meta.url)), 'utf8'), name);
-const told = (...entries: JournalEntry[]): JournalEvent[] =>
+const toEvents = (...entries: JournalEntry[]): JournalEvent[] =>
   entries.map((entry, sequence) => {
     return { id: String(sequence), source: 'broker-1', sequence, wallMs: 0, monotonicMs: 0, cause: null, entry };
   });
@@ -25,7 +25,7 @@ const shrunk = (changed: number): JournalEntry => {
 };
 
 test("reports Kafka's 9 s broker session timeout for a killed leader, but not the replica lag timeout", () => {
-  const run = { plan: drill('leader-crash'), profile: 'laptop', events: told(fenced, shrunk(2)) } as const;
+  const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(
     'The timeouts of this run are short. With Kafka’s defaults a silent broker is fenced after 9 s (broker.session.timeout.ms).',
@@ -35,7 +35,7 @@ test("reports Kafka's 9 s broker session timeout for a killed leader, but not th
 });
 
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
-  const slow = { plan: drill('slow-follower'), profile: 'laptop', events: told(shrunk(3)) } as const;
+  const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
   expect(findShortenedTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
   // Expect the same result for both profiles, because members of a classic group choose their own session timeout.
   for (const profile of ['laptop', 'kafka'] as const) {
@@ -49,7 +49,7 @@ test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s sess
 test('reports the request timeout only if a broker was frozen for longer than that timeout', () => {
   const frozenFor = (ms: number): JournalEvent[] => {
     const entry = { brokerId: 2, pid: 1 } as const;
-    const [paused, resumed] = told({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });
+    const [paused, resumed] = toEvents({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });
     return paused === undefined || resumed === undefined ? [] : [paused, { ...resumed, monotonicMs: ms }];
   };
   const run = { plan: drill('acks-one-loses'), profile: 'laptop' } as const;

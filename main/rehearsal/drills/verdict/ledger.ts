@@ -56,7 +56,7 @@ function producerLedger(
   { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
   evidence: LedgerEvidence,
 ): Ledger {
-  const entries = new Entries(plan.name);
+  const entries = new LedgerBuilder(plan.name);
   // With acks=0 the client marks a record as "acknowledged" as soon as it is sent, although no broker has confirmed it.
   const expectsResponse = plan.settings.acks !== 0;
   for (const sending of sentRecords) {
@@ -85,7 +85,7 @@ function producerLedger(
  * that is missing from its output counts as lost.
  */
 function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefix: string): Ledger {
-  const entries = new Entries(plan.name);
+  const entries = new LedgerBuilder(plan.name);
   for (const { partition, offset, copies } of fates) {
     entries.add(bucketOf(copies.length, true), true, (bucket) => ({
       bucket,
@@ -132,7 +132,7 @@ function readersOf(
   return readers;
 }
 
-class Entries {
+class LedgerBuilder {
   readonly #client: string;
   readonly #counts: Record<LedgerOutcome, number> = { once: 0, twice: 0, lost: 0, unknown: 0 };
   readonly #records: LedgerRecord[] = [];
@@ -142,11 +142,11 @@ class Entries {
     this.#client = client;
   }
 
-  add(bucket: LedgerOutcome, isAcknowledged: boolean, biography: (bucket: LedgerOutcome) => LedgerRecord): void {
+  add(bucket: LedgerOutcome, isAcknowledged: boolean, describeRecord: (bucket: LedgerOutcome) => LedgerRecord): void {
     this.#counts[bucket] += 1;
     if (bucket === 'lost' && isAcknowledged) this.#lostAcknowledged += 1;
     const most = bucket === 'once' ? onceExamplesMax : examplesMax;
-    if (this.#counts[bucket] <= most) this.#records.push(biography(bucket));
+    if (this.#counts[bucket] <= most) this.#records.push(describeRecord(bucket));
   }
 
   ledger(): Ledger {

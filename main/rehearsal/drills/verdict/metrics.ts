@@ -15,7 +15,7 @@ import { countOutOfKeyOrderRecords } from './key-order.ts';
 export type DrillMetrics = Readonly<Record<string, number | null>>;
 
 /** For these measures, the total over all clients is the maximum. For all others, it is the sum. */
-const highest: ReadonlySet<string> = new Set([
+const maxAggregatedMeasures: ReadonlySet<string> = new Set([
   ...['writesUnavailableMs', 'latencyP99Ms', 'hottestPartitionShare', 'readsUnavailableMs', 'registryUnavailableMs'],
   ...['maxLag', 'drainMs', 'unownedMs'],
 ]);
@@ -43,7 +43,7 @@ export function computeClientMetrics(
       figures[`${name}.${client}`] = value;
       if (value === null) continue;
       const before = figures[name] ?? 0;
-      figures[name] = highest.has(name) ? Math.max(before, value) : before + value;
+      figures[name] = maxAggregatedMeasures.has(name) ? Math.max(before, value) : before + value;
     }
   };
   for (const each of producers) add(each.producer, ofProducer(each, clients.producers.get(each.producer)));

@@ -25,7 +25,13 @@ export function findClientOutages({ clients, originMs, prefix }: RunEvidence, br
   return gaps.sort((a, b) => a.fromMs - b.fromMs).flatMap((gap) => clippedTo(brokenMs, gap));
 }
 
-const losses: ReadonlySet<string> = new Set(['crashMember', 'stopMember', 'hangMember', 'crashCopier', 'freezeCopier']);
+const clientFailureActions: ReadonlySet<string> = new Set([
+  'crashMember',
+  'stopMember',
+  'hangMember',
+  'crashCopier',
+  'freezeCopier',
+]);
 
 /** Returns the time of the first fault or client failure, or 0 if there was none. */
 export function firstFaultAtMs({
@@ -35,7 +41,9 @@ export function firstFaultAtMs({
   readonly steps: RunEvidence['steps'];
   readonly plan: Pick<DrillPlan, 'steps'>;
 }): number {
-  const first = steps.find(({ kind, index }) => kind === 'fault' || losses.has(plan.steps[index]?.action.kind ?? ''));
+  const first = steps.find(
+    ({ kind, index }) => kind === 'fault' || clientFailureActions.has(plan.steps[index]?.action.kind ?? ''),
+  );
   return first?.startMs ?? 0;
 }
 

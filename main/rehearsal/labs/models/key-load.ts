@@ -45,10 +45,10 @@ export type SkewMetrics = {
 /** The maximum number of keys shown individually. */
 export const keysShownMax = 6;
 /** A key is hot if its traffic is more than this fraction of the traffic of an average partition. */
-const hotFrom = 0.5;
+const hotKeyThreshold = 0.5;
 
 export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): boolean {
-  return key.share * setup.layout.partitions > hotFrom;
+  return key.share * setup.layout.partitions > hotKeyThreshold;
 }
 
 /**
@@ -154,7 +154,7 @@ export function computeSkew(loads: readonly number[]): SkewMetrics {
 }
 
 /** The highest utilisation at which a consumer counts as keeping up. Above it, the consumer's lag fluctuates. */
-const calmBelow = 0.8;
+const utilisationMax = 0.8;
 
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
 
@@ -174,7 +174,7 @@ export function findRequiredConsumerCount(
     const shared = loads.map((load) => ({ ...load, member: owners[load.partition] ?? 0 }));
     const own = membersOf(setup, { partitions, members, keying: { kind: 'plain' } }, shared);
     const busiest = Math.max(...own.map(({ utilisation }) => utilisation));
-    if (busiest <= calmBelow) return { members, busiest };
+    if (busiest <= utilisationMax) return { members, busiest };
   }
   return null;
 }

@@ -11,7 +11,7 @@ import { FrameSplitter } from '../../protocol/framing.ts';
 import type { Api } from '../../protocol/schema.ts';
 import { nodeClock } from '../../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../../runtime/node/node-network.ts';
-import type { ServerTls } from '../../../runtime/tls.ts';
+import type { ServerTlsSettings } from '../../../runtime/tls.ts';
 import { route } from '../route.ts';
 import type { ConnectionProblem } from '../server-connection.ts';
 import { RpcServer, type ServerLimits } from '../server.ts';
@@ -29,7 +29,7 @@ afterEach(async () => {
 type Started = { server: RpcServer; principals: string[]; problems: ConnectionProblem[]; problem(): Promise<string> };
 
 async function start(
-  changes: Partial<ServerTls> = {},
+  changes: Partial<ServerTlsSettings> = {},
   rules = 'DEFAULT',
   limits: Partial<ServerLimits> = {},
 ): Promise<Started> {

@@ -11,7 +11,7 @@ import { xxhash32 } from './xxhash32.ts';
 beforeAll(() => Promise.all([prepareCompression(), prepareCompression(), prepareCompression('zstd')]));
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
-const packing = types.filter((type) => type !== 'none');
+const compressingTypes = types.filter((type) => type !== 'none');
 
 function noise(length: number): Buffer {
   const bytes = Buffer.alloc(length);
@@ -40,13 +40,13 @@ test.each(types)('%s round-trips text and random data at sizes around block boun
   }
 });
 
-test.each(packing)('%s fails with MESSAGE_TOO_LARGE when the output exceeds its limit', (type) => {
+test.each(compressingTypes)('%s fails with MESSAGE_TOO_LARGE when the output exceeds its limit', (type) => {
   const bomb = compress(type, Buffer.alloc(4 << 20));
   expect(codeOf(() => decompress(type, bomb, { outputBytesMax: 1 << 20 }))).toBe(ErrorCode.MESSAGE_TOO_LARGE);
   expect(decompress(type, bomb, { outputBytesMax: 4 << 20 }).length).toBe(4 << 20);
 });
 
-test.each(packing)('a truncated %s stream fails with INVALID_RECORD', (type) => {
+test.each(compressingTypes)('a truncated %s stream fails with INVALID_RECORD', (type) => {
   const packed = compress(type, noise(700));
   for (let length = 1; length < packed.length; length++) {
     // Skip the length at which a snappy stream holds only its 16-byte header. That is a valid empty stream, so the

@@ -21,7 +21,7 @@ export function createPortableLz4BlockCodec(): Lz4Blocks {
     compressSync: (plain) => toBuffer(wasm.compress(plain)),
     uncompressSync: (packed) => {
       const sized = Buffer.from(packed);
-      sized.writeUInt32LE(plainLength(packed));
+      sized.writeUInt32LE(uncompressedLength(packed));
       try {
         return toBuffer(wasm.decompress(sized));
       } catch (error) {
@@ -36,7 +36,7 @@ export function createPortableLz4BlockCodec(): Lz4Blocks {
  * Returns the exact uncompressed length of a block, which the WebAssembly decoder requires. It adds up the lengths of
  * the block's literals and matches.
  */
-function plainLength(packed: Buffer): number {
+function uncompressedLength(packed: Buffer): number {
   const lengthMax = packed.readUInt32LE(0);
   let total = 0;
   let at = 4;

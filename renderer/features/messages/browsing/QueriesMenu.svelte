@@ -10,7 +10,7 @@
   import Field from '../../../ui/Field.svelte';
   import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
   import { BrowsingPreferences, type SavedQuery } from './browser-memory.ts';
-  import { filterLabel, isSameQuery, startLabel, withoutSelection } from './query-history.ts';
+  import { filterLabel, isSameQuery, startPositionLabel, withoutSelection } from './query-history.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, clusterPreferences, notices } = getPage();
@@ -42,7 +42,7 @@
       kind: 'action',
       label,
       icon,
-      hint: startLabel(query),
+      hint: startPositionLabel(query),
       run: () => run(query),
     });
     const commands: MenuItem[] = [

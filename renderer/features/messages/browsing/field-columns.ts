@@ -11,7 +11,7 @@ import {
   parseJson,
   printJson,
 } from '../../../../main/serde/json/json-tree.ts';
-import { readHeader } from '../message-parts.ts';
+import { decodeHeaderValue } from '../message-parts.ts';
 
 export type FieldPath = { readonly part: 'key' | 'value' | 'headers'; readonly steps: readonly string[] };
 
@@ -43,7 +43,7 @@ export function fieldValue(message: MessageView, { part, steps }: FieldPath): Fi
   if (part === 'headers') {
     const header = message.headers.findLast(({ key }) => key === steps[0]);
     if (header === undefined) return { kind: 'absent' };
-    return { kind: 'text', text: (readHeader(header.value) ?? 'null').slice(0, textLengthMax) };
+    return { kind: 'text', text: (decodeHeaderValue(header.value) ?? 'null').slice(0, textLengthMax) };
   }
   const decoded = message.decoded[part];
   let node = treeOf(decoded);

@@ -39,7 +39,7 @@ export function filterLabel({ text, where }: Query): string {
   return label.length > labelLengthMax ? `${label.slice(0, labelLengthMax - 1)}…` : label;
 }
 
-export function startLabel({ from = 'newest', offset = '0', partition }: Query): string {
+export function startPositionLabel({ from = 'newest', offset = '0', partition }: Query): string {
   const start = from === 'offset' ? `offset ${offset}` : from === 'latest' ? 'per key' : from;
   return partition === undefined ? start : `${start}, partition ${partition}`;
 }

@@ -14,7 +14,13 @@ import {
 import { createBatchSchemaCheck } from './batch-schema-check.ts';
 import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
 import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
-import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
+import {
+  batchLimitsForRate,
+  abortableDelay,
+  describeStopReason,
+  writeBatch,
+  type BatchOutcome,
+} from './write-batch.ts';
 
 const refusedShownMax = 500;
 
@@ -59,8 +65,8 @@ export class FileImport {
   #controller: AbortController | null = null;
   #shown: ReadonlySet<number> = new Set();
   /** The index of the first record after the last completed batch. A stopped import resumes here. */
-  #begin = 0;
-  #portion: { resolve(portion: ImportBatch | null): void; reject(error: Error): void } | null = null;
+  #resumeIndex = 0;
+  #pendingBatch: { resolve(portion: ImportBatch | null): void; reject(error: Error): void } | null = null;
 
   get sent(): number {
     return this.written + this.refused + this.unconfirmed;
@@ -73,21 +79,21 @@ export class FileImport {
   /** Starts scanning a new file or pasted text. Null clears the current one. */
   take(source: ImportSource | null): void {
     this.choices = {};
-    this.#examine(source);
+    this.#startScan(source);
   }
 
   choose(choices: FileImportChoices): void {
     this.choices = { ...this.choices, ...choices };
-    this.#examine(this.source);
+    this.#startScan(this.source);
   }
 
-  #examine(source: ImportSource | null): void {
+  #startScan(source: ImportSource | null): void {
     if (this.isRunning) return;
     Object.assign(this, { source, failure: null, state: { kind: 'none' }, written: 0, refused: 0 });
     this.unconfirmed = 0;
     this.schemaProblem = null;
     Object.assign(this, { outcomes: new Map(), refusedRecords: [] });
-    this.#begin = 0;
+    this.#resumeIndex = 0;
     this.isReading = source !== null && source.blob.size > 0;
     if (source !== null && this.isReading) {
       this.#postToWorker({ kind: 'examine', job: ++this.#job, source, choices: this.choices });
@@ -105,7 +111,7 @@ export class FileImport {
     this.#controller = controller;
     this.state = { kind: 'running' };
     this.#shown = new Set(found.shown.map(({ index }) => index));
-    const plan = { begin: this.#begin, limits: batchLimitsForRate(rate), partitionCount };
+    const plan = { begin: this.#resumeIndex, limits: batchLimitsForRate(rate), partitionCount };
     const job = ++this.#job;
     const startedMs = performance.now();
     const checkSchemas = this.schemaProblem === null ? createBatchSchemaCheck(bridge, topic) : null;
@@ -123,16 +129,16 @@ export class FileImport {
         }
         // Let the worker prepare the next batch while the current one is being written.
         nextBatch = this.#next({ kind: 'next', job });
-        const outcome = await writeBatch(bridge, topic, portion, this.#shownOf(portion));
+        const outcome = await writeBatch(bridge, topic, portion, this.#countPreviewed(portion));
         const { refusal } = outcome;
         if (refusal !== null) {
           this.state = { kind: 'stopped', reason: describeStopReason(refusal, portion.indexes.length) };
           return;
         }
-        this.#note(portion, outcome);
+        this.#recordOutcome(portion, outcome);
         sent += portion.indexes.length;
         const dueMs = rate === 0 ? 0 : startedMs + (sent * 1000) / rate - performance.now();
-        if (dueMs > 0) await pause(dueMs, controller.signal);
+        if (dueMs > 0) await abortableDelay(dueMs, controller.signal);
       }
       this.state = controller.signal.aborted ? { kind: 'stopped', reason: null } : { kind: 'done' };
     } catch (error) {
@@ -151,16 +157,19 @@ export class FileImport {
     this.stop();
     this.#worker?.terminate();
     this.#worker = null;
-    this.#portion?.resolve(null);
+    this.#pendingBatch?.resolve(null);
   }
 
   /** Returns how many records at the start of the batch are shown in the preview table. */
-  #shownOf({ indexes }: ImportBatch): number {
+  #countPreviewed({ indexes }: ImportBatch): number {
     const first = indexes.findIndex((index) => !this.#shown.has(index));
     return first < 0 ? indexes.length : first;
   }
 
-  #note({ records, indexes, lines }: ImportBatch, { written, refused, unconfirmed, told }: BatchOutcome): void {
+  #recordOutcome(
+    { records, indexes, lines }: ImportBatch,
+    { written, refused, unconfirmed, told }: BatchOutcome,
+  ): void {
     const outcomes = new Map<number, ProducedRecord>();
     const rest: { readonly at: number; readonly index: number }[] = [];
     for (const { index: at, result } of told) {
@@ -186,12 +195,12 @@ export class FileImport {
     this.written += written;
     this.refused += refused;
     this.unconfirmed += unconfirmed;
-    this.#begin = (indexes.at(-1) ?? -1) + 1;
+    this.#resumeIndex = (indexes.at(-1) ?? -1) + 1;
   }
 
   #next(message: ImportWorkerRequest): Promise<ImportBatch | null> {
     return new Promise((resolve, reject) => {
-      this.#portion = { resolve, reject };
+      this.#pendingBatch = { resolve, reject };
       this.#postToWorker(message);
     });
   }
@@ -220,10 +229,10 @@ export class FileImport {
         this.isReading = !message.counts.isComplete;
         return;
       case 'portion':
-        this.#portion?.resolve(message.portion);
+        this.#pendingBatch?.resolve(message.portion);
         return;
       case 'failed':
-        if (this.state.kind === 'running') this.#portion?.reject(new Error(message.message));
+        if (this.state.kind === 'running') this.#pendingBatch?.reject(new Error(message.message));
         else Object.assign(this, { failure: message.message, isReading: false, found: null });
     }
   }

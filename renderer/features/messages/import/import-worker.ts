@@ -41,7 +41,7 @@ export type ImportWorkerResponse =
  * The minimum interval between progress messages. A 1 GB file has about a thousand chunks, and one message per chunk
  * would keep the page busy.
  */
-const countedEveryMs = 150;
+const progressIntervalMs = 150;
 
 const post = (message: ImportWorkerResponse): void => postMessage(message);
 
@@ -62,7 +62,7 @@ async function take(message: ImportWorkerRequest): Promise<void> {
     switch (message.kind) {
       case 'examine':
         current = job;
-        return await examineFor(message);
+        return await runScan(message);
       case 'write':
         current = job;
         batches = readBatches(message.source, message.view, message.plan);
@@ -75,13 +75,13 @@ async function take(message: ImportWorkerRequest): Promise<void> {
   }
 }
 
-async function examineFor({ job, source, choices }: Extract<ImportWorkerRequest, { kind: 'examine' }>): Promise<void> {
+async function runScan({ job, source, choices }: Extract<ImportWorkerRequest, { kind: 'examine' }>): Promise<void> {
   let last: ScanResult | null = null;
   let lastReportedMs = -Infinity;
   for await (const found of scanFile(source, choices)) {
     if (current !== job) return;
     if (found.view !== last?.view || found.shown !== last.shown) post({ kind: 'found', job, found });
-    else if (found.isComplete || performance.now() - lastReportedMs >= countedEveryMs) {
+    else if (found.isComplete || performance.now() - lastReportedMs >= progressIntervalMs) {
       const { view: _view, shown: _shown, ...counts } = found;
       post({ kind: 'counted', job, counts });
     } else continue;

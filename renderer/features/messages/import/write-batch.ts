@@ -18,9 +18,9 @@ const noResponseCodes: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT
 
 /** Describes why the import stopped, and warns if continuing may write duplicates. */
 export function describeStopReason({ code, message }: NonNullable<BatchOutcome['refusal']>, count: number): string {
-  const isOpen = unknownOutcomeCodes.has(code) || noResponseCodes.has(code);
+  const isOutcomeUnknown = unknownOutcomeCodes.has(code) || noResponseCodes.has(code);
   const words = `${code}: ${message}`;
-  if (!isOpen) return words;
+  if (!isOutcomeUnknown) return words;
   return `${words.replace(/\.$/, '')}. Continue sends ${count === 1 ? 'this record' : `these ${formatCount(count)} records`} again.`;
 }
 
@@ -47,7 +47,7 @@ export async function writeBatch(
   }
 }
 
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
+export function abortableDelay(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);
     signal.addEventListener('abort', () => (clearTimeout(timer), resolve()), { once: true });

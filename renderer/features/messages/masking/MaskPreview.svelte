@@ -42,9 +42,9 @@
    * A key for the preview's inputs. Props that are recreated with the same content give the same key, and so cause no
    * new request.
    */
-  const question = $derived(JSON.stringify([workspace, topic, places?.length, rules]));
+  const inputsKey = $derived(JSON.stringify([workspace, topic, places?.length, rules]));
   $effect(() => {
-    void question;
+    void inputsKey;
     const timer = setTimeout(load, typingMs);
     return () => clearTimeout(timer);
   });

@@ -1,7 +1,7 @@
 <!-- Selects how a key or value is encoded: as text, a number, raw bytes, or with a registry or saved schema. -->
 <script lang="ts">
   import type { EncoderName } from '../../../../main/serde/decoders/decoders.ts';
-  import { type SavedSchema, savedKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
+  import { type SavedSchema, savedSchemaKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
   import type { PartDraft } from '../record-draft.ts';
   import { schemaKindLabels } from '../../../text/schema-words.ts';
   import type { ControlProps } from '../../../ui/Field.svelte';
@@ -75,7 +75,7 @@
     </optgroup>
   {/if}
   <optgroup label="Saved schemas (no schema id)">
-    {#each own as { name, kind } (name)}<option value="{ownPrefix}{name}">{name} ({savedKindLabels[kind]})</option
+    {#each own as { name, kind } (name)}<option value="{ownPrefix}{name}">{name} ({savedSchemaKindLabels[kind]})</option
       >{/each}
     <option value={another}>Paste a schema…</option>
   </optgroup>

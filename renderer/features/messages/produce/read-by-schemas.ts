@@ -2,7 +2,11 @@
 // unedited key or value keeps its original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
-import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/schema-reference.ts';
+import {
+  schemaGuidFromHeader,
+  schemaHeaderNames,
+  type SchemaReference,
+} from '../../../../main/serde/decoders/schema-reference.ts';
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
@@ -43,12 +47,12 @@ async function readPart(
   const part = draft[name];
   const unread = { part, header: null };
   if (part.given === null) return unread;
-  const header = draft.headers.findLast(({ key }) => key === schemaHeaders[name]) ?? null;
+  const header = draft.headers.findLast(({ key }) => key === schemaHeaderNames[name]) ?? null;
   const naming = header?.value.given?.bytes ?? null;
-  const guid = naming && guidOf(naming);
+  const guid = naming && schemaGuidFromHeader(naming);
   if (naming !== null && guid !== null) {
     const schema = await findSchema(name, guid);
-    const writer = schema && (await usable(() => SchemaWriter.load({ ...schema, guid })));
+    const writer = schema && (await loadWriterOrNull(() => SchemaWriter.load({ ...schema, guid })));
     const read = writer === null ? part : decodePartWithSchema(part, writer, naming);
     return read === part ? unread : { part: read, header };
   }
@@ -56,17 +60,17 @@ async function readPart(
   // Try the user's saved schema first, both with and without a schema id prefix. A plain payload can start with bytes
   // that look like such a prefix.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
-    const writer = await usable(load);
+    const writer = await loadWriterOrNull(load);
     const read = writer === null ? part : decodePartWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };
   }
   const schema = id === null ? null : await findSchema(name, id);
-  const writer = schema && (await usable(() => SchemaWriter.load(schema)));
+  const writer = schema && (await loadWriterOrNull(() => SchemaWriter.load(schema)));
   return writer === null ? unread : { part: decodePartWithSchema(part, writer), header: null };
 }
 
 /** Returns null for a schema that the writer does not support. */
-async function usable(load: () => Promise<SchemaWriter>): Promise<SchemaWriter | null> {
+async function loadWriterOrNull(load: () => Promise<SchemaWriter>): Promise<SchemaWriter | null> {
   try {
     return await load();
   } catch (error) {

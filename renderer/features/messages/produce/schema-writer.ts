@@ -11,7 +11,7 @@ import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts'
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
 import { confluentFramingBytes, prettyPrintIfJson, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import { decodeWithSchema } from '../../../../main/serde/decoders/registry-decoder.ts';
-import { withHeaderFraming } from '../../../../main/serde/decoders/schema-reference.ts';
+import { addFramingFromSchemaHeader } from '../../../../main/serde/decoders/schema-reference.ts';
 import {
   findDecoder,
   parseProtobufFraming,
@@ -121,7 +121,7 @@ export class SchemaWriter {
       const path = (error as { readonly path?: ValuePath }).path ?? [];
       const extent = isJson(json)
         ? findValueRange(json, path)
-        : { from: placeIn(json, errorMessage(error)), to: json.length };
+        : { from: parseErrorOffset(json, errorMessage(error)), to: json.length };
       return { ...extent, message: errorMessage(error), path };
     }
   }
@@ -142,7 +142,7 @@ export class SchemaWriter {
     const { schema } = this;
     const { id } = schema;
     if (id === null) return this.#readBare(bytes);
-    const named = withHeaderFraming(bytes, header);
+    const named = addFramingFromSchemaHeader(bytes, header);
     if (schemaIdOf(named) === null) return null;
     const { text, kind } = decodeWithSchema({ ...schema, id }, named);
     if (kind !== 'json') return null;
@@ -172,7 +172,7 @@ export class SchemaWriter {
 }
 
 /** Converts the line and column in a JSON parse error to a text offset. */
-function placeIn(text: string, message: string): number {
+function parseErrorOffset(text: string, message: string): number {
   const [, line, column] = /^line (\d+), column (\d+)/.exec(message) ?? [];
   const before = text.split('\n').slice(0, Number(line ?? 1) - 1);
   const at = before.reduce((sum, each) => sum + each.length + 1, Number(column ?? 1) - 1);

@@ -92,7 +92,7 @@ const quotas: RequestScenario = {
     await alter('an address and a user', [['ip', '127.0.0.9'], ...ann], 'connection_creation_rate', 100);
     await alter('no address', [['ip', 'not an address']], 'connection_creation_rate', 100);
     await alter('a half connection', [['ip', '127.0.0.9']], 'connection_creation_rate', 0.5);
-    const describe = (
+    const askDescribe = (
       what: string,
       components: readonly (readonly [string, number, string | null])[],
       strict = false,
@@ -102,22 +102,22 @@ const quotas: RequestScenario = {
         strict,
       });
     await side.askEach('all', describeClientQuotasApi, () => ({ components: [] }));
-    await describe('all, strictly', [], true);
-    await describe('of ann', [['user', 0, 'ann']]);
-    await describe('of ann only', [['user', 0, 'ann']], true);
-    await describe('of the default', [['user', 1, null]]);
-    await describe('of any', [['user', 2, null]]);
-    await describe('of nobody', [['user', 0, 'nobody']]);
-    await describe('a match without a name', [['user', 0, null]]);
-    await describe('the default with a name', [['user', 1, 'ann']]);
-    await describe('an odd match', [['user', 9, null]]);
-    await describe('an odd entity', [['planet', 0, 'mars']]);
-    await describe('an empty entity', [['', 0, 'mars']]);
-    await describe('one twice', [
+    await askDescribe('all, strictly', [], true);
+    await askDescribe('of ann', [['user', 0, 'ann']]);
+    await askDescribe('of ann only', [['user', 0, 'ann']], true);
+    await askDescribe('of the default', [['user', 1, null]]);
+    await askDescribe('of any', [['user', 2, null]]);
+    await askDescribe('of nobody', [['user', 0, 'nobody']]);
+    await askDescribe('a match without a name', [['user', 0, null]]);
+    await askDescribe('the default with a name', [['user', 1, 'ann']]);
+    await askDescribe('an odd match', [['user', 9, null]]);
+    await askDescribe('an odd entity', [['planet', 0, 'mars']]);
+    await askDescribe('an empty entity', [['', 0, 'mars']]);
+    await askDescribe('one twice', [
       ['user', 0, 'ann'],
       ['user', 0, 'ann'],
     ]);
-    await describe('an address and a user', [
+    await askDescribe('an address and a user', [
       ['ip', 0, '127.0.0.9'],
       ['user', 0, 'ann'],
     ]);
@@ -162,13 +162,13 @@ const credentials: RequestScenario = {
     });
     await side.ask('made twice', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [good, good] });
     await side.ask('nothing', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [] });
-    const describe = (what: string, names: readonly string[] | null) =>
+    const askDescribe = (what: string, names: readonly string[] | null) =>
       side.ask(what, describeUserScramCredentialsApi, 0, { users: names?.map((name) => ({ name })) ?? null });
-    await describe('all', null);
-    await describe('none named', []);
-    await describe('ann', ['ann']);
-    await describe('ann twice', ['ann', 'ann']);
-    await describe('nobody', ['nobody', '']);
+    await askDescribe('all', null);
+    await askDescribe('none named', []);
+    await askDescribe('ann', ['ann']);
+    await askDescribe('ann twice', ['ann', 'ann']);
+    await askDescribe('nobody', ['nobody', '']);
     await remove('an empty name deleted', '', 1);
     await remove('mechanism 0 deleted', 'ann', 0);
     await remove('the other mechanism deleted', 'ann', 2);

@@ -20,7 +20,7 @@ import { buildSmallBatch } from './records.ts';
  * - Kafka closes the connection on random input.
  * - It is used only between brokers.
  */
-const left: ReadonlySet<number> = new Set([
+const excludedApiKeys: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
   ApiKey.AlterClientQuotas,
@@ -40,7 +40,7 @@ const left: ReadonlySet<number> = new Set([
   ApiKey.DescribeLogDirs,
 ]);
 
-const asked = listKafkaAdvertisedVersions('broker').filter(({ api }) => !left.has(api.key));
+const asked = listKafkaAdvertisedVersions('broker').filter(({ api }) => !excludedApiKeys.has(api.key));
 
 /** Builds a scenario of `count` requests generated from the seed. */
 export function generateRandomRequestScenario(seed: number, count: number): RequestScenario {
@@ -60,12 +60,15 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
         const version = least + random.below(versions.max - least + 1);
         // Realistic values for the generator to pick from. The topic id differs between the two clusters, but the
         // random choices do not depend on its value.
-        const words: KnownFieldValues = {
+        const knownValues: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
           blobs: [buildSmallBatch()],
         };
-        const body = timed(makePlausible(generateRandomStruct(api.request.fields, version, random, words)), random);
+        const body = withSafeTimeouts(
+          makePlausible(generateRandomStruct(api.request.fields, version, random, knownValues)),
+          random,
+        );
         await side.ask(`${index}. ${JSON.stringify(body, stepNameReplacer(topicId))}`, api, version, body as never, {
           timeoutMs: 6000,
         });
@@ -105,7 +108,7 @@ const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configO
 function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {
     const rows = new Map(value.map((row: unknown) => [nameOf(row), makePlausible(row)]));
-    return [...rows.values()].filter((row) => !isHollow(row)) as T;
+    return [...rows.values()].filter((row) => !isImplausibleEntry(row)) as T;
   }
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   const fields = Object.entries(value).map(([name, each]) => {
@@ -125,7 +128,7 @@ function nameOf(row: unknown): unknown {
   return named.length > 0 ? named.join() : Object.values(row)[0];
 }
 
-function isHollow(row: unknown): boolean {
+function isImplausibleEntry(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
   // Drop a share group offset entry with a negative partition index. Kafka creates the share group before it rejects
@@ -135,7 +138,7 @@ function isHollow(row: unknown): boolean {
 }
 
 /** Sets short waits and long timeouts, so that requests finish quickly but do not time out on a busy machine. */
-function timed(body: Record<string, unknown>, random: Random): Record<string, unknown> {
+function withSafeTimeouts(body: Record<string, unknown>, random: Random): Record<string, unknown> {
   const any = random.below(100);
   return {
     ...body,

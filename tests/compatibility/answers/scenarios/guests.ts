@@ -113,7 +113,7 @@ const outside: RequestScenario = {
       await ofGroup(side, groupId, topics);
       await ofNewerMembers(side, groupId, topics);
     }
-    await ofOpenGroup(side, topics);
+    await probeReadableGroups(side, topics);
     await ofTransactions(side, topics);
   },
 };
@@ -257,7 +257,7 @@ async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: r
 }
 
 /** Sends requests for groups that the guest user may read. The requests name topics that the guest may not read. */
-async function ofOpenGroup(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
+async function probeReadableGroups(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
   await side.askEach('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));
   await side.askEach('offsets of others’ topics', offsetFetchApi, reading(groupId, topics));

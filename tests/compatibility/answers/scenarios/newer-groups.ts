@@ -49,10 +49,10 @@ const consumers: RequestScenario = {
     await beat('another subscription', { memberEpoch: 1, subscribedTopicNames: ['consumed', 'nowhere'] });
     await beat('an expression', { memberEpoch: 1, subscribedTopicRegex: 'cons.*' });
     await beat('a broken expression', { memberEpoch: 1, subscribedTopicRegex: '[' });
-    const describe = (what: string, groupIds: readonly string[]) =>
+    const askDescribe = (what: string, groupIds: readonly string[]) =>
       side.askEach(what, consumerGroupDescribeApi, () => ({ groupIds, includeAuthorizedOperations: true }));
-    await describe('what it is', [groupId]);
-    await describe('what nobody is', ['nowhere', '', 'warm-consumers']);
+    await askDescribe('what it is', [groupId]);
+    await askDescribe('what nobody is', ['nowhere', '', 'warm-consumers']);
     await side.askEach('asked as a classic one', describeGroupsApi, () => ({ groups: [groupId] }));
     await side.ask('a classic member beats', heartbeatApi, 4, { groupId, memberId, generationId: 1 });
     await offsetsOf(side, groupId, topicId);

@@ -86,12 +86,15 @@ const refusals: RequestScenario = {
         partitionData: [{ index: 1, records: buildSmallBatch() }],
       })),
     });
-    const spoilt = buildModifiedBatch((bytes) => bytes.writeInt8(3, 16));
+    const unknownFormatBatch = buildModifiedBatch((bytes) => bytes.writeInt8(3, 16));
     await side.ask('one is no batch, one is fine', produceApi, 9, {
       acks: 1,
       timeoutMs: 1000,
       topicData: [
-        { name: 'refusals', partitionData: [spoilt, buildSmallBatch()].map((records, index) => ({ index, records })) },
+        {
+          name: 'refusals',
+          partitionData: [unknownFormatBatch, buildSmallBatch()].map((records, index) => ({ index, records })),
+        },
       ],
     });
     await side.ask('an internal topic', produceApi, 9, to({ name: '__consumer_offsets' }, buildSmallBatch())(9));
@@ -121,11 +124,11 @@ const settings: RequestScenario = {
     });
     const small = await make('small', { 'max.message.bytes': '200' });
     await side.askEach('too large', produceApi, to(small, buildSmallBatch({}, 1, 500)));
-    const squeezed = buildSmallBatch({ compression: 'gzip' }, 1, 5000);
-    await side.ask('small when compressed', produceApi, 9, to(small, squeezed)(9));
+    const compressibleBatch = buildSmallBatch({ compression: 'gzip' }, 1, 5000);
+    await side.ask('small when compressed', produceApi, 9, to(small, compressibleBatch)(9));
     const recompressing = await make('recompressing', { 'compression.type': 'lz4', 'max.message.bytes': '300' });
     await side.ask('compressed anew', produceApi, 9, to(recompressing, buildSmallBatch({ compression: 'gzip' }, 3))(9));
-    await side.ask('larger when unpacked', produceApi, 9, to(recompressing, squeezed)(9));
+    await side.ask('larger when unpacked', produceApi, 9, to(recompressing, compressibleBatch)(9));
     const compacted = await make('compacted', { 'cleanup.policy': 'compact' });
     await side.askEach('no key on a compacted topic', produceApi, to(compacted, buildKeylessBatch()));
     const past = await make('past', { 'message.timestamp.before.max.ms': '1000' });

@@ -46,7 +46,7 @@ const consumers: RequestScenario = {
       body: Beat,
       isSo: (answer: Answer) => boolean,
     ) => side.askUntil(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body }, isSo);
-    const describe = (what: string) =>
+    const describeWhenStable = (what: string) =>
       side.askUntil(
         what,
         consumerGroupDescribeApi,
@@ -86,7 +86,7 @@ const consumers: RequestScenario = {
     await beat('the second leaves', second, -1);
     await until('the first has all again', first, now, having(kept), (answer) => held(answer).length === 4);
     await beat('the first says so', first, now + 2, having(all));
-    await describe('one is left');
+    await describeWhenStable('one is left');
     const matching = { ...having([]), rebalanceTimeoutMs: 30_000, subscribedTopicRegex: 'reconc.*' };
     const other = { groupId: 'matching' };
     await beat('an expression', third, 0, { ...matching, ...other });

@@ -34,7 +34,11 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch } from './records.ts';
 
 /** Creates a topic with one partition per entry of `rows`, assigned to the listed brokers. Returns the topic id. */
-async function placed(side: ScenarioClient, name: string, rows: readonly (readonly number[])[]): Promise<string> {
+async function createAssignedTopic(
+  side: ScenarioClient,
+  name: string,
+  rows: readonly (readonly number[])[],
+): Promise<string> {
   const assignments = rows.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topic = { name, numPartitions: -1, replicationFactor: -1, assignments };
   const made = await side.unrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
@@ -46,17 +50,17 @@ async function placed(side: ScenarioClient, name: string, rows: readonly (readon
 async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
   await side.until(`${name} in sync`, async () => {
     const { topics } = await side.unrecorded(metadataApi, 12, { topics: [{ name }] });
-    const isWhole = topics[0]?.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
-    return isWhole === true ? true : null;
+    const isFullyInSync = topics[0]?.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
+    return isFullyInSync === true ? true : null;
   });
 }
 
-const strangers: RequestScenario = {
+const notLeaderScenario: RequestScenario = {
   name: 'Three nodes: not the leader',
   place: 'three nodes',
   async run(side) {
-    const spread = { name: 'spread', topicId: await placed(side, 'spread', [[1, 2]]) };
-    const single = { name: 'single', topicId: await placed(side, 'single', [[1]]) };
+    const spread = { name: 'spread', topicId: await createAssignedTopic(side, 'spread', [[1, 2]]) };
+    const single = { name: 'single', topicId: await createAssignedTopic(side, 'single', [[1]]) };
     const cases = [
       ['a follower', 2, spread],
       ['another', 3, spread],
@@ -207,7 +211,7 @@ const moves: RequestScenario = {
   name: 'Three nodes: reassignments and elections',
   place: 'three nodes',
   async run(side) {
-    await placed(side, 'moving', [
+    await createAssignedTopic(side, 'moving', [
       [1, 2],
       [2, 3],
     ]);
@@ -265,4 +269,4 @@ const moves: RequestScenario = {
   },
 };
 
-export const threeNodeScenarios: readonly RequestScenario[] = [strangers, coordinators, moves];
+export const threeNodeScenarios: readonly RequestScenario[] = [notLeaderScenario, coordinators, moves];

@@ -51,17 +51,17 @@ const records: RequestScenario = {
     const topicId = await side.createTopic(name, 1, { 'segment.ms': '1000000000000' });
     const first = await initProducer(side, 'seen-first');
     const second = await initProducer(side, 'seen-second');
-    const look = (what: string) => looked(side, what, topicId);
+    const recordState = (what: string) => recordPartitionReads(side, what, topicId);
     await write(side, first, 0);
-    await look('one open');
+    await recordState('one open');
     await end(side, first, true);
-    await look('one committed');
+    await recordState('one committed');
     await write(side, first, 2);
     await write(side, second, 0);
     await end(side, second, false);
-    await look('one open, a later one aborted');
+    await recordState('one open, a later one aborted');
     await end(side, first, false);
-    await look('both aborted');
+    await recordState('both aborted');
     await write(side, second, 2);
     const upTo = (offset: number) => ({
       topics: [{ name, partitions: [{ partitionIndex: 0, offset }] }],
@@ -69,12 +69,12 @@ const records: RequestScenario = {
     });
     await side.ask('deleted up to what is open', deleteRecordsApi, 2, upTo(9));
     await side.ask('deleted beyond it', deleteRecordsApi, 2, upTo(12));
-    await look('deleted');
+    await recordState('deleted');
     await end(side, second, true);
   },
 };
 
-async function looked(side: ScenarioClient, what: string, topicId: string): Promise<void> {
+async function recordPartitionReads(side: ScenarioClient, what: string, topicId: string): Promise<void> {
   for (const isolationLevel of [0, 1]) {
     const who = `${what}, ${isolationLevel === 1 ? 'committed only' : 'all'}`;
     for (const fetchOffset of [0, 3]) {
@@ -105,7 +105,7 @@ const offsets: RequestScenario = {
     const rows = (partitionIndex: number, committedOffset: number) => [
       { name: 'offsets-seen', partitions: [{ partitionIndex, committedOffset }] },
     ];
-    const look = async (what: string): Promise<void> => {
+    const recordState = async (what: string): Promise<void> => {
       for (const requireStable of [false, true]) {
         const who = `${what}${requireStable ? ', settled ones' : ''}`;
         const topics = [{ name: 'offsets-seen', topicId, partitionIndexes: [0, 1] }];
@@ -122,23 +122,23 @@ const offsets: RequestScenario = {
       await side.unrecorded(txnOffsetCommitApi, 3, { ...producer, groupId, topics: rows(0, offset) });
     };
     await send(5);
-    await look('sent, none before');
+    await recordState('sent, none before');
     await end(side, producer, false);
-    await look('aborted');
+    await recordState('aborted');
     await side.unrecorded(offsetCommitApi, 9, { groupId, topics: rows(0, 1) });
     await send(6);
-    await look('sent');
+    await recordState('sent');
     await side.ask('one committed meanwhile', offsetCommitApi, 9, { groupId, topics: rows(0, 2) });
-    await look('sent, and another committed');
+    await recordState('sent, and another committed');
     await end(side, producer, true);
-    await look('committed');
+    await recordState('committed');
     await send(7);
     const deleted = { groupId, topics: [{ name: 'offsets-seen', partitions: [{ partitionIndex: 0 }] }] };
     await side.ask('deleted while one is sent', offsetDeleteApi, 0, deleted);
-    await look('deleted while one is sent');
+    await recordState('deleted while one is sent');
     await side.ask('the group deleted while one is sent', deleteGroupsApi, 2, { groupsNames: [groupId] });
     await end(side, producer, true);
-    await look('committed after that');
+    await recordState('committed after that');
   },
 };
 

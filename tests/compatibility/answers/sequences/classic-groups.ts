@@ -21,8 +21,8 @@ type Member = {
   readonly sessionTimeoutMs: number;
 };
 
-const patientMs = 120_000;
-const hastyMs = 1500;
+const longSessionTimeoutMs = 120_000;
+const shortSessionTimeoutMs = 1500;
 
 const subscription = (userData: string): Buffer =>
   Buffer.concat([
@@ -43,7 +43,7 @@ class Group {
     this.#groupId = walk.mark;
   }
 
-  async enter(sessionTimeoutMs = patientMs): Promise<boolean> {
+  async enter(sessionTimeoutMs = longSessionTimeoutMs): Promise<boolean> {
     if (this.#members.length >= 4) return false;
     this.#count += 1;
     const isStatic = this.#walk.chance(1, 2);
@@ -101,9 +101,9 @@ class Group {
 
   /** A member joins with a short session timeout and then sends no more heartbeats. */
   async vanish(): Promise<boolean> {
-    if (!(await this.enter(hastyMs))) return false;
+    if (!(await this.enter(shortSessionTimeoutMs))) return false;
     const [member] = this.#members.slice(-1);
-    if (member?.sessionTimeoutMs !== hastyMs) return true;
+    if (member?.sessionTimeoutMs !== shortSessionTimeoutMs) return true;
     this.#members.pop();
     await this.#walk.side.until(`${member.name} to be missed`, async () => {
       const { groups } = await this.#described();
@@ -174,7 +174,7 @@ class Group {
       return (await this.#described()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
     });
     const others = this.#members.filter((each) => each !== member);
-    const heard = await this.#beats(others);
+    const heard = await this.#sendHeartbeats(others);
     const rejoined = others.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all([joining, ...rejoined.map((each) => this.#join(each))]);
     this.#noteJoins(step, [member, ...rejoined], joins, heard);
@@ -186,7 +186,7 @@ class Group {
    * rejoins.
    */
   async #settle(what: string): Promise<void> {
-    const heard = await this.#beats(this.#members);
+    const heard = await this.#sendHeartbeats(this.#members);
     const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all(rejoined.map((each) => this.#join(each)));
     const step = this.#walk.stepName(`after ${what}`);
@@ -275,7 +275,7 @@ class Group {
     this.#walk.side.note(`${step}, assignments`, answers.sort().join('; '));
   }
 
-  async #beats(members: readonly Member[]): Promise<Map<string, string>> {
+  async #sendHeartbeats(members: readonly Member[]): Promise<Map<string, string>> {
     const heard = new Map<string, string>();
     for (const { name, memberId, generationId, groupInstanceId } of members) {
       const beat = { groupId: this.#groupId, memberId, generationId, groupInstanceId };

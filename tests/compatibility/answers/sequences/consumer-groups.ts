@@ -25,7 +25,7 @@ type Member = {
 };
 
 /** A partition count that is divisible by every group size from one to four members. */
-const evenly = 12;
+const initialPartitionCount = 12;
 
 /**
  * Builds a member id that starts with "member" in base64. The response normalizer leaves ids with this prefix
@@ -37,7 +37,7 @@ class Group {
   readonly #walk: RandomRequestSequence;
   readonly #topic: string;
   readonly #topicId: string;
-  #partitions = evenly;
+  #partitions = initialPartitionCount;
   readonly #members: Member[] = [];
   /** Static members that have left temporarily. */
   readonly #away: Member[] = [];
@@ -62,7 +62,7 @@ class Group {
   }
 
   async #join(member: Member, what: string): Promise<void> {
-    const answer = await this.#beat(member, what, {
+    const answer = await this.#sendHeartbeat(member, what, {
       memberEpoch: 0,
       rebalanceTimeoutMs: 60_000,
       topicPartitions: [],
@@ -75,7 +75,7 @@ class Group {
   async beat(): Promise<boolean> {
     const member = this.#any();
     if (member === undefined) return false;
-    await this.#beat(member, 'beats', { topicPartitions: this.#told(member) });
+    await this.#sendHeartbeat(member, 'beats', { topicPartitions: this.#ownedPartitions(member) });
     return true;
   }
 
@@ -83,7 +83,7 @@ class Group {
   async settle(): Promise<void> {
     for (let round = 1; round <= 3; round++) {
       for (const member of this.#members) {
-        await this.#beat(member, `settles, ${round}.`, { topicPartitions: this.#told(member) });
+        await this.#sendHeartbeat(member, `settles, ${round}.`, { topicPartitions: this.#ownedPartitions(member) });
       }
     }
   }
@@ -92,10 +92,10 @@ class Group {
     const member = this.#any();
     if (member === undefined) return false;
     const memberEpoch = member.epoch + this.#walk.pick([-1, 1]);
-    await this.#beat(
+    await this.#sendHeartbeat(
       member,
       `beats with epoch ${memberEpoch - member.epoch}`,
-      { memberEpoch, topicPartitions: this.#told(member) },
+      { memberEpoch, topicPartitions: this.#ownedPartitions(member) },
       false,
     );
     return true;
@@ -106,7 +106,12 @@ class Group {
     if (member === undefined) return false;
     this.#members.splice(this.#members.indexOf(member), 1);
     const isAway = member.instanceId !== null && this.#walk.chance(3, 4);
-    await this.#beat(member, isAway ? 'goes for a moment' : 'leaves', { memberEpoch: isAway ? -2 : -1 }, false);
+    await this.#sendHeartbeat(
+      member,
+      isAway ? 'goes for a moment' : 'leaves',
+      { memberEpoch: isAway ? -2 : -1 },
+      false,
+    );
     if (isAway) this.#away.push(member);
     return true;
   }
@@ -117,7 +122,12 @@ class Group {
     if (before === undefined) return false;
     this.#count += 1;
     await this.#join({ ...before, memberId: idOf(this.#count), epoch: 0, owned: [] }, 'comes back');
-    await this.#beat({ ...before }, 'as it was before, beats', { topicPartitions: this.#told(before) }, false);
+    await this.#sendHeartbeat(
+      { ...before },
+      'as it was before, beats',
+      { topicPartitions: this.#ownedPartitions(before) },
+      false,
+    );
     return true;
   }
 
@@ -138,13 +148,13 @@ class Group {
     if (member === undefined) return false;
     const subscribedTopicNames = this.#walk.pick([[], [this.#topic], [this.#topic, 'nowhere']]);
     const what = `wants ${subscribedTopicNames.length} topics`;
-    await this.#beat(member, what, { subscribedTopicNames, topicPartitions: this.#told(member) });
+    await this.#sendHeartbeat(member, what, { subscribedTopicNames, topicPartitions: this.#ownedPartitions(member) });
     return true;
   }
 
   async grow(): Promise<boolean> {
-    if (this.#partitions > evenly) return false;
-    this.#partitions += evenly;
+    if (this.#partitions > initialPartitionCount) return false;
+    this.#partitions += initialPartitionCount;
     const topics = [{ name: this.#topic, count: this.#partitions, assignments: null }];
     await this.#walk.side.unrecorded(createPartitionsApi, 3, { topics, timeoutMs: 10_000, validateOnly: false });
     await this.#walk.side.untilServed(this.#topic, this.#partitions);
@@ -187,11 +197,11 @@ class Group {
   }
 
   /** Sends a heartbeat, records the response, and resolves with whether it was accepted. */
-  async #beat(
+  async #sendHeartbeat(
     member: Member,
     what: string,
     body: Writable<ConsumerGroupHeartbeatRequest>,
-    isFollowed = true,
+    appliesResponse = true,
   ): Promise<boolean> {
     const answer = await this.#walk.side.unrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: this.#topic,
@@ -206,16 +216,16 @@ class Group {
     this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
       // Forget a member whose heartbeat was rejected, since a real client would have to join again.
-      if (isFollowed && this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
+      if (appliesResponse && this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
       return false;
     }
-    if (!isFollowed) return true;
+    if (!appliesResponse) return true;
     member.epoch = answer.memberEpoch;
     member.owned = given ?? member.owned;
     return true;
   }
 
-  #told({ owned }: Member) {
+  #ownedPartitions({ owned }: Member) {
     return owned.length === 0 ? [] : [{ topicId: this.#topicId, partitions: owned }];
   }
 
@@ -225,7 +235,7 @@ class Group {
 }
 
 export const consumerGroupSequence = defineSequence('Consumer groups', async (walk) => {
-  const topicId = await walk.side.createTopic(walk.mark, evenly);
+  const topicId = await walk.side.createTopic(walk.mark, initialPartitionCount);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);
   await walk.take(50, [

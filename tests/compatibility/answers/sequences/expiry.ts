@@ -16,7 +16,7 @@ import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const briefMs = 1000;
 /** The time to wait for offsets to expire: the broker's offset retention of one minute, plus a margin. */
-const minuteMs = 64_000;
+const expiryWaitMs = 64_000;
 
 export const offsetExpirySequence = defineSequence(
   'Expiring offsets',
@@ -60,15 +60,15 @@ export const offsetExpirySequence = defineSequence(
       }
     }
     await side.unrecorded(leaveGroupApi, 5, { groupId: left, members: [{ memberId: leaving }] });
-    await look(walk, groups);
+    await recordOffsetsAndGroups(walk, groups);
     await pause(3 * briefMs);
-    await look(walk, groups);
+    await recordOffsetsAndGroups(walk, groups);
     await side.ask(walk.stepName('one commits again'), offsetCommitApi, 9, {
       groupId: nobodys,
       topics: [{ name: read, partitions: [{ partitionIndex: 0, committedOffset: 8 }] }],
     });
-    await pause(minuteMs);
-    await look(walk, groups);
+    await pause(expiryWaitMs);
+    await recordOffsetsAndGroups(walk, groups);
   },
   'one node that forgets',
 );
@@ -96,7 +96,7 @@ async function joinClassic(side: ScenarioClient, groupId: string, topic: string)
   return memberId;
 }
 
-async function look(walk: RandomRequestSequence, groupIds: readonly string[]): Promise<void> {
+async function recordOffsetsAndGroups(walk: RandomRequestSequence, groupIds: readonly string[]): Promise<void> {
   const { side, mark } = walk;
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
   await side.ask(walk.stepName('what is kept'), offsetFetchApi, 9, { groups });

@@ -46,11 +46,11 @@ const settings: Readonly<Record<string, readonly string[]>> = {
  * Whether a new value for this config can make the broker reject most writes. The sequence resets such a config after
  * one write.
  */
-const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
+const canRejectWrites = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
   readonly #walk: RandomRequestSequence;
-  readonly #place: PartitionRef;
+  readonly #partitionRef: PartitionRef;
   readonly #transactional: TransactionalProducerIdentity;
   #sequence = 0;
   readonly #idempotent: { readonly producerId: number; readonly producerEpoch: number };
@@ -66,7 +66,7 @@ class Log {
     idempotent: { producerId: number; producerEpoch: number },
   ) {
     this.#walk = walk;
-    this.#place = place;
+    this.#partitionRef = place;
     this.#transactional = transactional;
     this.#idempotent = idempotent;
   }
@@ -94,7 +94,7 @@ class Log {
         timeoutMs: 2000,
         topicData: [
           {
-            name: this.#place.name,
+            name: this.#partitionRef.name,
             partitionData: [{ index: 0, records: buildBatch({ ...options, compression }, records) }],
           },
         ],
@@ -123,7 +123,7 @@ class Log {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
       v3AndBelowProducerEpoch: producerEpoch,
-      v3AndBelowTopics: [{ name: this.#place.name, partitions: [0] }],
+      v3AndBelowTopics: [{ name: this.#partitionRef.name, partitions: [0] }],
     });
     for (let count = this.#walk.random.below(3); count >= 0; count--) {
       const identity = { producerId, producerEpoch, isTransactional: true };
@@ -144,21 +144,24 @@ class Log {
     const value = this.#walk.pick(settings[name] ?? []);
     await this.#alter({ [name]: value });
     await this.write();
-    if (isStrict(name) || this.#walk.chance(1, 2)) await this.#alter({ [name]: usual });
+    if (canRejectWrites(name) || this.#walk.chance(1, 2)) await this.#alter({ [name]: usual });
   }
 
   async #alter(values: Readonly<Record<string, string>>): Promise<void> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value }));
-    const resources = [{ resourceType: 2, resourceName: this.#place.name, configs }];
+    const resources = [{ resourceType: 2, resourceName: this.#partitionRef.name, configs }];
     const step = this.#walk.stepName(Object.entries(values).join(' and ').replaceAll(',', ' is '));
     await this.#walk.side.ask(step, incrementalAlterConfigsApi, 1, { resources });
-    await untilConfigsApplied(this.#walk.side, this.#place.name, values);
+    await untilConfigsApplied(this.#walk.side, this.#partitionRef.name, values);
   }
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
     // An offset of -1 deletes all records up to the high watermark.
-    const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
+    const body = {
+      topics: [{ name: this.#partitionRef.name, partitions: [{ partitionIndex: 0, offset }] }],
+      timeoutMs: 5000,
+    };
     await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
   }
@@ -172,7 +175,7 @@ class Log {
     const { responses } = await side.unrecorded(fetchApi, 17, {
       maxWaitMs: 0,
       isolationLevel,
-      topics: [{ topicId: this.#place.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
+      topics: [{ topicId: this.#partitionRef.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
     });
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
     // Compare only the first fetched batch, because the number of batches in a response depends on segment boundaries.
@@ -196,17 +199,17 @@ class Log {
     await side.ask(this.#walk.stepName(`where ${what} is`), listOffsetsApi, 7, {
       replicaId: -1,
       isolationLevel: random.below(2),
-      topics: [{ name: this.#place.name, partitions }],
+      topics: [{ name: this.#partitionRef.name, partitions }],
     });
     const leaderEpoch = random.below(2);
     await side.ask(this.#walk.stepName(`where epoch ${leaderEpoch} ends`), offsetForLeaderEpochApi, 4, {
-      topics: [{ topic: this.#place.name, partitions: [{ partition: 0, leaderEpoch }] }],
+      topics: [{ topic: this.#partitionRef.name, partitions: [{ partition: 0, leaderEpoch }] }],
     });
   }
 
   async recordState(): Promise<void> {
-    await recordLogContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#place);
-    const asked = { topics: [{ name: this.#place.name, partitionIndexes: [0] }] };
+    await recordLogContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
+    const asked = { topics: [{ name: this.#partitionRef.name, partitionIndexes: [0] }] };
     await recordActiveProducers(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
 
@@ -230,7 +233,7 @@ class Log {
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;
       const records = buildBatch({}, [{ key: Buffer.from(key), value: Buffer.from('end'), timestamp }]);
-      const topicData = [{ name: this.#place.name, partitionData: [{ index: 0, records }] }];
+      const topicData = [{ name: this.#partitionRef.name, partitionData: [{ index: 0, records }] }];
       await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
     };
     // Write the same key twice. When the first copy has disappeared, the cleaner has run.
@@ -238,7 +241,7 @@ class Log {
     await last('last');
     await last('behind');
     await side.until('the log to be cleaned', async () => {
-      const contents = (await readLogAsLines(side, this.#place)).join('\n');
+      const contents = (await readLogAsLines(side, this.#partitionRef)).join('\n');
       return contents.split(' last=end').length === 2 ? true : null;
     });
     await this.recordState();

@@ -18,8 +18,8 @@ const release = 2;
 const reject = 3;
 const renew = 4;
 
-const hastyMs = 1000;
-const patientMs = 30_000;
+const shortLockMs = 1000;
+const longLockMs = 30_000;
 
 type Member = { readonly name: string; readonly memberId: string; session: number; held: number[] };
 type Rows = readonly { firstOffset: number; lastOffset: number; acknowledgeTypes: readonly number[] }[];
@@ -74,8 +74,13 @@ class Group {
     const records = this.#walk.pick([1, 2, 4, 10]);
     // Only accept records in a ShareFetch, never release them. A released record may or may not be redelivered in the
     // same response, so the result would not be deterministic.
-    const rows = this.#walk.chance(1, 3) ? this.#some(member, [accept]) : [];
-    await this.#fetch(member, records, rows, this.#walk.stepName(`${member.name} takes ${records}${told(rows)}`));
+    const rows = this.#walk.chance(1, 3) ? this.#pickAcknowledgements(member, [accept]) : [];
+    await this.#fetch(
+      member,
+      records,
+      rows,
+      this.#walk.stepName(`${member.name} takes ${records}${formatAcknowledgements(rows)}`),
+    );
   }
 
   /** Sends a ShareFetch and resolves with the number of acquired offset ranges. */
@@ -113,16 +118,21 @@ class Group {
 
   async acknowledge(): Promise<boolean> {
     const member = this.#walk.pick(this.#members);
-    const rows = this.#some(member);
+    const rows = this.#pickAcknowledgements(member);
     if (rows.length === 0 || member.session === 0) return false;
     const isRenewAck = rows.some(({ acknowledgeTypes }) => acknowledgeTypes.includes(renew));
-    await this.#walk.side.ask(this.#walk.stepName(`${member.name}${told(rows)}`), shareAcknowledgeApi, 2, {
-      groupId: this.#groupId,
-      memberId: member.memberId,
-      shareSessionEpoch: member.session,
-      isRenewAck,
-      topics: [{ topicId: this.#topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: rows }] }],
-    });
+    await this.#walk.side.ask(
+      this.#walk.stepName(`${member.name}${formatAcknowledgements(rows)}`),
+      shareAcknowledgeApi,
+      2,
+      {
+        groupId: this.#groupId,
+        memberId: member.memberId,
+        shareSessionEpoch: member.session,
+        isRenewAck,
+        topics: [{ topicId: this.#topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: rows }] }],
+      },
+    );
     member.session += 1;
     return true;
   }
@@ -131,7 +141,7 @@ class Group {
    * Picks a range of the member's acquired offsets to acknowledge. Occasionally the range includes an offset that the
    * member has not acquired.
    */
-  #some(member: Member, known = [accept, accept, release, release, reject]): Rows {
+  #pickAcknowledgements(member: Member, known = [accept, accept, release, release, reject]): Rows {
     const held = [...new Set(member.held)].sort((a, b) => a - b);
     const first = held[this.#walk.random.below(Math.max(1, held.length))];
     if (first === undefined) return [];
@@ -150,10 +160,10 @@ class Group {
   async expire(): Promise<boolean> {
     const [one, two] = this.#members;
     if (one === undefined || two === undefined || one.session === 0) return false;
-    await this.#lockFor(one, hastyMs);
+    await this.#lockFor(one, shortLockMs);
     await this.#fetch(one, 3, [], this.#walk.stepName('one takes some for a second'));
-    await pause(hastyMs + 300);
-    await this.#lockFor(one, patientMs);
+    await pause(shortLockMs + 300);
+    await this.#lockFor(one, longLockMs);
     await this.#fetch(two, 10, [], this.#walk.stepName('two takes what ran out'));
     return true;
   }
@@ -206,7 +216,7 @@ class Group {
   }
 }
 
-const told = (rows: Rows): string =>
+const formatAcknowledgements = (rows: Rows): string =>
   rows.map((row) => ` (${row.firstOffset}–${row.lastOffset}: ${row.acknowledgeTypes.join()})`).join('');
 
 export const shareGroupSequence = defineSequence('Share groups', async (walk) => {

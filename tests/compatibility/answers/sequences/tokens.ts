@@ -28,7 +28,7 @@ export const delegationTokenSequence = defineSequence(
     const known: Token[] = [];
     const any = (): Token | undefined => known[walk.random.below(Math.max(1, known.length))];
 
-    const look = async (): Promise<void> => {
+    const recordTokens = async (): Promise<void> => {
       const owners = walk.pick([null, [{ principalType: 'User', principalName: guestCredentials.name }]]);
       const { errorCode, tokens: found } = await side.unrecorded(describeDelegationTokenApi, 3, { owners }, as);
       const own = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
@@ -93,9 +93,9 @@ export const delegationTokenSequence = defineSequence(
       [3, make],
       [4, renew],
       [3, expire],
-      [3, look],
+      [3, recordTokens],
     ]);
-    await look();
+    await recordTokens();
   },
   'one node with guests',
 );

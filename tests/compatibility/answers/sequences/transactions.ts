@@ -30,8 +30,8 @@ type Producer = {
 };
 
 const partitions = [0, 1];
-const patientMs = 120_000;
-const hastyMs = 1500;
+const longTransactionTimeoutMs = 120_000;
+const shortTransactionTimeoutMs = 1500;
 
 const again: ReadonlySet<number> = new Set([
   ErrorCode.CONCURRENT_TRANSACTIONS,
@@ -56,13 +56,16 @@ class Producers {
     this.#ids = ['a', 'b', 'c'].map((id) => `${walk.mark}-${id}`);
   }
 
-  async begin(transactionalId = this.#walk.pick(this.#ids), transactionTimeoutMs = patientMs): Promise<Producer> {
+  async begin(
+    transactionalId = this.#walk.pick(this.#ids),
+    transactionTimeoutMs = longTransactionTimeoutMs,
+  ): Promise<Producer> {
     const { side, random } = this.#walk;
     const isNew = random.below(2) === 0;
     const name = `${transactionalId.slice(-1)}${this.#producers.length}${isNew ? ' (new)' : ' (old)'}`;
     await this.settled();
     const body = { transactionalId, transactionTimeoutMs };
-    const answer = await this.#settling(() => side.unrecorded(initProducerIdApi, isNew ? 5 : 4, body));
+    const answer = await this.#retryWhileBusy(() => side.unrecorded(initProducerIdApi, isNew ? 5 : 4, body));
     const { errorCode, producerId, producerEpoch } = answer;
     side.note(this.#walk.stepName(`${name} begins`), { errorCode, producerEpoch });
     const producer = { name, transactionalId, producerId, producerEpoch, isNew, sequences: new Map() };
@@ -84,9 +87,9 @@ class Producers {
 
   async resume(producer: Producer): Promise<void> {
     const { transactionalId, producerId, producerEpoch } = producer;
-    const body = { transactionalId, transactionTimeoutMs: patientMs, producerId, producerEpoch };
+    const body = { transactionalId, transactionTimeoutMs: longTransactionTimeoutMs, producerId, producerEpoch };
     const step = this.#walk.stepName(`${producer.name} asks for its next epoch`);
-    const answer = await this.#settling(() => this.#walk.side.unrecorded(initProducerIdApi, 5, body));
+    const answer = await this.#retryWhileBusy(() => this.#walk.side.unrecorded(initProducerIdApi, 5, body));
     this.#walk.side.note(step, { errorCode: answer.errorCode, producerEpoch: answer.producerEpoch });
     if (answer.errorCode === 0) this.#renew(producer, answer);
   }
@@ -178,7 +181,7 @@ class Producers {
    */
   async abandon(): Promise<void> {
     const { side } = this.#walk;
-    const producer = await this.begin(undefined, hastyMs);
+    const producer = await this.begin(undefined, shortTransactionTimeoutMs);
     await this.write(producer);
     const transactionalIds = [producer.transactionalId];
     await side.askUntil(
@@ -220,7 +223,7 @@ class Producers {
   }
 
   /** Retries the request while the coordinator is not ready or responds with CONCURRENT_TRANSACTIONS. */
-  #settling<T extends { readonly errorCode: number }>(ask: () => Promise<T>): Promise<T> {
+  #retryWhileBusy<T extends { readonly errorCode: number }>(ask: () => Promise<T>): Promise<T> {
     return this.#walk.side.until('the transaction before to end', async () => {
       const answer = await ask();
       return again.has(answer.errorCode) ? null : answer;

@@ -80,7 +80,7 @@ function crashOfTheCleaner(classPath: string, around: ProgramCaseContext, tools:
         (await sizes(tools)).every((bytes) => bytes < 4_000_000) ? true : null,
       );
       expectMatch(await updates('read'), right);
-      await dumpIsRight(tools, directory);
+      await checkDumpedSegments(tools, directory);
       return 'right last values before, during and after';
     },
   };
@@ -119,7 +119,7 @@ async function sizes(tools: KafkaCliTools): Promise<number[]> {
 }
 
 /** Uses kafka-dump-log to check the last value of each key in the segment files and the consistency of the indexes. */
-async function dumpIsRight(tools: KafkaCliTools, directory: string): Promise<void> {
+async function checkDumpedSegments(tools: KafkaCliTools, directory: string): Promise<void> {
   const files = readdirSync(directory).sort();
   const paths = (suffix: string): string =>
     files

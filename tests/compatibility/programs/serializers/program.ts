@@ -52,9 +52,9 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Pro
       try {
         const able = all.filter(({ formats: own }) => own.includes(format));
         for (const writer of able) {
-          const written = await ask(writer, url, 'write', format);
+          const written = await runSerializer(writer, url, 'write', format);
           for (const reader of able) {
-            const read = await ask(reader, url, 'read', format, written);
+            const read = await runSerializer(reader, url, 'read', format, written);
             expectEqual(read, value, `${reader.name} to read what ${writer.name} wrote`);
           }
         }
@@ -66,7 +66,7 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Pro
   }));
 }
 
-async function ask({ command, args }: Serializer, url: string, ...request: string[]): Promise<string> {
+async function runSerializer({ command, args }: Serializer, url: string, ...request: string[]): Promise<string> {
   const answer = await runCommand(command, [...args, url, ...request]);
   return answer.trim();
 }
@@ -74,7 +74,7 @@ async function ask({ command, args }: Serializer, url: string, ...request: strin
 const source = (file: string): string =>
   join(findProjectRoot(), 'tests/compatibility/programs/serializers/clients', file);
 
-function place({ cache }: InstallOptions, name: string, files: readonly string[]): string {
+function prepareDirectory({ cache }: InstallOptions, name: string, files: readonly string[]): string {
   const directory = join(cache, `serializers-${name}`);
   mkdirSync(directory, { recursive: true });
   for (const file of [...files, 'schemas.json']) copyFileSync(source(file), join(directory, file));
@@ -82,7 +82,7 @@ function place({ cache }: InstallOptions, name: string, files: readonly string[]
 }
 
 async function preparePython(setting: InstallOptions): Promise<Serializer> {
-  const directory = place(setting, 'python', ['python.py']);
+  const directory = prepareDirectory(setting, 'python', ['python.py']);
   const python = join(directory, 'bin/python');
   if (!existsSync(join(directory, 'installed'))) {
     await requireCommand('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
@@ -94,7 +94,7 @@ async function preparePython(setting: InstallOptions): Promise<Serializer> {
 }
 
 async function prepareNode(setting: InstallOptions, name: 'confluent' | 'kafkajs'): Promise<Serializer> {
-  const directory = place(setting, name, [`${name}.mjs`]);
+  const directory = prepareDirectory(setting, name, [`${name}.mjs`]);
   if (!existsSync(join(directory, 'installed'))) {
     writeFileSync(join(directory, 'package.json'), '{"private":true,"type":"module"}\n');
     await runCommand('npm', ['install', '--silent', '--no-audit', '--no-fund', ...versions[name]], directory);
@@ -107,7 +107,7 @@ async function prepareNode(setting: InstallOptions, name: 'confluent' | 'kafkajs
 
 async function prepareGo(setting: InstallOptions): Promise<Serializer> {
   await requireCommand('go', ['version'], 'install Go (go.dev)');
-  const directory = place(setting, 'go', ['main.go', 'go.mod', 'go.sum']);
+  const directory = prepareDirectory(setting, 'go', ['main.go', 'go.mod', 'go.sum']);
   await runCommand('go', ['build', '-o', 'serializers', '.'], directory);
   return { name: 'franz-go', formats, command: join(directory, 'serializers'), args: [] };
 }

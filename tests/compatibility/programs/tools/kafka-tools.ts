@@ -42,9 +42,10 @@ const classes = {
 export type ToolName = keyof typeof classes;
 
 /** Arguments as a space-separated string, or as a list if a value contains a space. */
-type Typed = string | readonly string[];
+type ToolArguments = string | readonly string[];
 
-const listOf = (args: Typed): readonly string[] => (typeof args === 'string' ? args.split(' ').filter(Boolean) : args);
+const listOf = (args: ToolArguments): readonly string[] =>
+  typeof args === 'string' ? args.split(' ').filter(Boolean) : args;
 
 export class KafkaCliTools {
   readonly around: ProgramCaseContext;
@@ -56,7 +57,7 @@ export class KafkaCliTools {
   }
 
   /** Runs a tool, expects exit code 0, and returns its normalized output. */
-  async ok(name: ToolName, args: Typed, options?: JavaOptions): Promise<string> {
+  async ok(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
     const { code, out } = await this.bare(
       name,
       ['--bootstrap-server', this.around.bootstrap, ...listOf(args)],
@@ -67,7 +68,7 @@ export class KafkaCliTools {
   }
 
   /** Runs a tool and returns its normalized output followed by its exit code, whether or not it succeeded. */
-  async any(name: ToolName, args: Typed, options?: JavaOptions): Promise<string> {
+  async any(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
     const { code, out } = await this.bare(
       name,
       ['--bootstrap-server', this.around.bootstrap, ...listOf(args)],
@@ -77,12 +78,12 @@ export class KafkaCliTools {
   }
 
   /** Runs a tool without adding --bootstrap-server or normalizing the output. */
-  bare(name: ToolName, args: Typed, options?: JavaOptions): Promise<JvmExit> {
+  bare(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<JvmExit> {
     return runJava(this.#classPath, classes[name], listOf(args), options);
   }
 
   /** Starts a tool in the background. The caller must stop it. */
-  start(name: ToolName, args: Typed, options?: JavaOptions): JvmProcess {
+  start(name: ToolName, args: ToolArguments, options?: JavaOptions): JvmProcess {
     const all = ['--bootstrap-server', this.around.bootstrap, ...listOf(args)];
     return new JvmProcess(this.#classPath, classes[name], all, options);
   }

@@ -20,7 +20,7 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
           await any('features', 'upgrade --feature kraft.version=2'),
           await any('features', 'downgrade --feature kraft.version=0'),
         ]
-          .map(firstOfTrace)
+          .map(withoutStackTrace)
           .join('\n'),
     },
     {
@@ -46,14 +46,17 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
         const voters = [...status.matchAll(/"id": \d, "directoryId": "[^"]+", "endpoints": \["CONTROLLER:\/\//g)];
         expectThat(voters.length === 3, 'three voters with directories', status);
         const removal = await any('metadata-quorum', `remove-controller ${stranger}`);
-        return [dry, raised, again, described, back, removal].map(firstOfTrace).map(withoutKeys).join('\n');
+        return [dry, raised, again, described, back, removal]
+          .map(withoutStackTrace)
+          .map(normalizeReplicaKeys)
+          .join('\n');
       },
     },
   ];
 }
 
 /** Removes the Java stack trace from a tool's output and sorts the remaining lines. */
-function firstOfTrace(out: string): string {
+function withoutStackTrace(out: string): string {
   return sortLines(
     out
       .split('\n')
@@ -63,7 +66,7 @@ function firstOfTrace(out: string): string {
 }
 
 /** Hides directory ids, which differ between clusters, and sorts voter sets, which are printed in hash order. */
-function withoutKeys(out: string): string {
+function normalizeReplicaKeys(out: string): string {
   return out
     .replaceAll(/directoryId=[\w-]{22}/g, 'directoryId=ID')
     .replaceAll(/ReplicaKey\([^[]*\)(?=\])/g, (keys) =>

@@ -32,7 +32,7 @@
   });
   const placeholder = $derived(value === '' ? 'empty' : (absent ?? 'needed'));
 
-  function type_(text: string): void {
+  function handleInput(text: string): void {
     if (type.kind === 'number') return onchange(parseNumberInput(text));
     onchange(type.kind === 'any' ? jsonOrText(text) : text);
   }
@@ -82,7 +82,7 @@
       aria-label={label}
       aria-invalid={isWrong}
       value={typed}
-      oninput={({ currentTarget }) => type_(currentTarget.value)}></textarea>
+      oninput={({ currentTarget }) => handleInput(currentTarget.value)}></textarea>
   {:else}
     <input
       type="text"
@@ -93,7 +93,7 @@
       aria-invalid={isWrong}
       {placeholder}
       value={typed}
-      oninput={({ currentTarget }) => type_(currentTarget.value)}
+      oninput={({ currentTarget }) => handleInput(currentTarget.value)}
     />
   {/if}
 {:else if value === undefined}

@@ -37,7 +37,7 @@
   }
 
   /** In a list of simple values, Enter adds an item after the current one. */
-  function takeKey(event: KeyboardEvent, index: number): void {
+  function handleKeydown(event: KeyboardEvent, index: number): void {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.defaultPrevented) return;
     if (needsWideLayout(type)) return;
     event.preventDefault();
@@ -49,7 +49,7 @@
   <div class="items" bind:this={list}>
     {#each value.slice(0, shownMax) as item, index (index)}
       <!-- svelte-ignore a11y_no_static_element_interactions -->
-      <div class="item" onkeydown={(event) => takeKey(event, index)}>
+      <div class="item" onkeydown={(event) => handleKeydown(event, index)}>
         <span class="index">{index}</span>
         <div class="part">
           {@render inner({

@@ -27,7 +27,7 @@
   };
   const { type, value, label, problem, onchange, inner }: Props = $props();
   const fields = $derived(type.fields());
-  const odd = $derived(findUnknownMembers(value, fields));
+  const unknownMembers = $derived(findUnknownMembers(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
@@ -74,7 +74,7 @@
     </div>
     {#if !isWide}{@render end(field, member)}{/if}
   {/each}
-  {#each odd as [name, each] (name)}
+  {#each unknownMembers as [name, each] (name)}
     <div class="name">
       <span class="mono">{name}</span>
       <span class="words lost">not in the schema</span>
@@ -82,7 +82,7 @@
     <code>{printJson(each)}</code>
     <IconButton label="Remove {nameIn(name)}" onclick={() => onchange(without(name))}><X size={13} /></IconButton>
   {/each}
-  {#if fields.length === 0 && odd.length === 0}<span class="words">no fields</span>{/if}
+  {#if fields.length === 0 && unknownMembers.length === 0}<span class="words">no fields</span>{/if}
 </div>
 
 <style>

@@ -45,7 +45,7 @@
   }
 
   /** Enter moves to the next field instead of submitting, because a produced message cannot be taken back. */
-  function takeKey(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
+  function handleKeydown(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.key !== 'Enter' || event.defaultPrevented || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
     const fields = [...event.currentTarget.querySelectorAll<HTMLElement>('input, select, textarea')];
@@ -69,7 +69,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <div
     class="form"
-    onkeydown={takeKey}
+    onkeydown={handleKeydown}
     role="group"
     aria-label="Form of the {label.toLowerCase()}"
     style:max-height="min({height}px, 35vh)"
