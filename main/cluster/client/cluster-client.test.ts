@@ -63,3 +63,18 @@ test('requests are rejected when a different cluster responds at the same addres
   await expect(world.settle(client.refresh(null))).rejects.toMatchObject(refusal);
   expect((await cluster.metadata(1, 'orders')).partitions).toHaveLength(0);
 });
+
+test('a full refresh keeps a cached leader whose epoch is newer than the epoch in the response', async () => {
+  const cluster = new SimulatedCluster(6, 1);
+  await cluster.startAll();
+  const { world } = cluster;
+  const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.until(1, 'orders', ([only]) => only?.leaderId === 1);
+  const bootstrap = [{ host: 'node-1', port: 19092 }];
+  const client = new ClusterClient({ runtime: world.runtimeFor(clientNode), bootstrap, clientId: 'screens' });
+  expect(await world.settle(client.refresh(null))).toBe(true);
+  client.noteLeader('orders', 0, { leader: 2, leaderEpoch: 5 });
+  expect(await world.settle(client.refresh(null))).toBe(false);
+  expect(client.leaderOf('orders', 0)).toBe(2);
+});

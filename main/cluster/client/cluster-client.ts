@@ -12,6 +12,7 @@ import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages
 import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import { SendTrackingBody } from './watched-body.ts';
@@ -157,7 +158,7 @@ export class ClusterClient {
 
   /**
    * Refreshes the metadata of the given topics. Returns whether it found a new partition or leader epoch. If `names` is
-   * null, it rebuilds the cache for all topics, so every partition counts as new.
+   * null, it refreshes all topics and drops those that no longer exist.
    */
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;
@@ -413,6 +414,10 @@ export class ClusterClient {
     this.#controllerId = response.controllerId;
     this.#nodes.clear();
     for (const { nodeId, host, port } of response.brokers) this.#nodes.set(nodeId, { host, port });
+    // A full refresh forgets the leader epochs of topics without an id (before Kafka 2.8). Such a topic may have been
+    // recreated, and its epochs would then start from 0 again.
+    const cached =
+      names === null ? new Map([...this.#topics].filter(([, { topicId }]) => topicId !== zeroUuid)) : this.#topics;
     if (names === null) this.#topics.clear();
     for (const each of response.topics) {
       if (each.name === null) continue;
@@ -425,9 +430,8 @@ export class ClusterClient {
         partitions[partitionIndex] = { leader: leaderId, leaderEpoch };
       }
       const { name, topicId, isInternal } = each;
-      const known = this.#topics.get(name);
-      // Keep the cached leader if its epoch is newer, because this broker may have stale metadata. After a full
-      // refresh, there is no cached leader to keep.
+      const known = cached.get(name);
+      // Keep the cached leader if its epoch is newer, because this broker may have stale metadata.
       const newest = partitions.map((partition, index) => {
         const before = known?.topicId === topicId ? known.partitions[index] : undefined;
         if (before === undefined || before.leaderEpoch < partition.leaderEpoch) hasNewLeaderEpoch = true;
