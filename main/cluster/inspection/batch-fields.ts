@@ -163,8 +163,12 @@ function readVarint(bytes: Buffer, start: number): { readonly value: bigint; rea
 /** Formats bytes as text if they are printable, otherwise as hex. A truncated preview ends with the total size. */
 export function previewBytesAsText(bytes: Buffer): string {
   const cut = bytes.subarray(0, textShownMax);
-  const text = cut.toString('utf8');
-  const more = bytes.length > cut.length ? `… (${bytes.length} bytes)` : '';
+  const isTruncated = bytes.length > cut.length;
+  // In streaming mode, the decoder omits a character that the truncation has split, instead of marking it as invalid.
+  const text = isTruncated
+    ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(cut, { stream: true })
+    : cut.toString('utf8');
+  const more = isTruncated ? `… (${bytes.length} bytes)` : '';
   return isText(text) ? `${text}${more}` : `0x${cut.toString('hex')}${more}`;
 }
 
