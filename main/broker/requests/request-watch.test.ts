@@ -176,6 +176,16 @@ test('reports an unsupported request before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
+test('counts unsupported requests beyond the limit on error reports', async () => {
+  const { watch, requests, connections } = await watched();
+  watch.watch(5000, false);
+  const source = { connectionId: 'one', clientAddress: '127.0.0.1', principal: 'User:ANONYMOUS', clientSoftware: null };
+  const frame = encodeRawRequestFrame(ApiKey.Metadata, 99, 7).subarray(4);
+  for (let count = 0; count < 21; count++) watch.refused(frame, source);
+  await until(() => requests.length === 20);
+  expect(connections.get('one')).toMatchObject({ requests: 21, errors: 21, unreported: 1 });
+});
+
 test('beyond the report limit, still counts every request and reports details of failed ones', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),

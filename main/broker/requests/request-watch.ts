@@ -17,8 +17,8 @@ import { findErrorsAndRecords, type MessageScanResult } from './message-scan.ts'
 
 const intervalMs = 100;
 /**
- * The maximum number of requests that get a detailed report per interval. `detailedReportsPerConnectionMax` is the same limit
- * per connection, and `errorReportsMax` is the additional allowance for failed requests.
+ * The maximum number of requests that get a detailed report per interval. `detailedReportsPerConnectionMax` is the
+ * same limit per connection, and `errorReportsMax` is the additional allowance for failed requests.
  */
 const detailedReportsMax = 100;
 const detailedReportsPerConnectionMax = 30;
@@ -115,15 +115,17 @@ export class RequestMonitor implements RequestTap {
   }
 
   refused(frame: Buffer, source: RequestSource): void {
-    // Skip a frame that is too short for a request header. Also skip it if this interval's limit on reports of failed
-    // requests is reached.
-    if (frame.length < headerBytesMin || !this.reserveErrorSlot()) return;
+    if (frame.length < headerBytesMin) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const client = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
     const watched = this.#connections.get(connectionId) ?? this.#watched(client);
     watched.report.requests++;
     watched.report.errors++;
     watched.isChanged = true;
+    if (!this.reserveErrorSlot()) {
+      watched.report.unreported++;
+      return;
+    }
     const emptyOutcome = { handledMs: 0, waitedMs: 0, heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };
     this.#reports.push({
       number: ++this.#requestCount,
