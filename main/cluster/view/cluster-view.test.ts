@@ -295,6 +295,13 @@ test('a recreated topic does not show the offsets of its predecessor', () => {
   expect(state.view().partitions[0]).toMatchObject({ leader: 1, logEndOffset: null, highWatermark: null });
 });
 
+test('a recreated topic does not inherit the message rate of its predecessor', () => {
+  state.applyTelemetry(1, telemetry({ monotonicMs: 2000, replicas: [replica('leader', 112, 110)] }), 2);
+  expect(state.view().partitions[0]?.messagesInPerSecond).toBe(100);
+  state.applyTelemetry(2, telemetry({ topics: [{ ...topic, topicId: 'recreated' }] }), 3);
+  expect(state.view().partitions[0]?.messagesInPerSecond ?? 0).toBe(0);
+});
+
 test('a topic recreated with fewer partitions drops the extra ones', () => {
   const [first] = topic.partitions;
   const second = first === undefined ? [] : [{ ...first, partition: 1 }];

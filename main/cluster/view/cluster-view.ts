@@ -331,8 +331,10 @@ export class ClusterViewState {
     for (const report of topic.partitions) {
       const key = partitionName(topic.topic, report.partition);
       const known = this.#partitions.get(key);
-      const lastEnd = known?.topic.topicId === topic.topicId ? known.lastEnd : null;
-      this.#partitions.set(key, { key, topic, report, rate: known?.rate ?? new CounterRates(), lastEnd });
+      // A recreated topic starts with its own rate and end offset.
+      const { rate, lastEnd } =
+        known?.topic.topicId === topic.topicId ? known : { rate: new CounterRates(), lastEnd: null };
+      this.#partitions.set(key, { key, topic, report, rate, lastEnd });
       this.#changes.partitions.put(key);
       if (known?.report.leader !== report.leader) for (const id of report.replicas) this.#changes.brokers.touch(id);
     }
