@@ -199,14 +199,15 @@ describe('moving a replica between log directories', () => {
     await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
-  it('leaves exactly one copy if it is reversed while in progress', async () => {
+  it('leaves the only copy in the original directory if it is reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
     const [home = first, away = second] =
       (await describeLocations(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
     expect(await alter(cluster, 1, away, [0])).toEqual([0]);
     expect(await alter(cluster, 1, home, [0])).toEqual([0]);
     const locations = await untilMoved(cluster, 1);
-    expect(indexesIn(locations[home]).length + indexesIn(locations[away]).length).toBe(1);
+    expect(indexesIn(locations[home])).toEqual([0]);
+    expect(indexesIn(locations[away])).toEqual([]);
   });
 
   it('keeps the producer state, so that a retry of an older batch is still deduplicated', async () => {
