@@ -10,8 +10,8 @@ import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
 /**
- * The maximum number of topics whose config one poll requests. Further topics are skipped. One failed broker can leave
- * thousands of topics under-replicated.
+ * The maximum number of topics whose config one poll requests. Further topics are reported as missing data. One failed
+ * broker can leave thousands of topics under-replicated.
  */
 const topicsMax = 500;
 
@@ -27,6 +27,9 @@ export async function fetchMinInSyncReplicas(
   const underReplicated = [...topics.values()].filter(({ partitions }) =>
     partitions.some(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length),
   );
+  if (underReplicated.length > topicsMax) {
+    gaps.set(setting, `requested for only ${topicsMax} of ${underReplicated.length} under-replicated topics`);
+  }
   const resources = underReplicated.slice(0, topicsMax).map(({ topic: resourceName }) => {
     return { resourceType: configResourceType.topic, resourceName, configurationKeys: [setting] };
   });
