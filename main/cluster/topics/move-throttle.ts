@@ -103,19 +103,24 @@ export class ReassignmentThrottle {
     await this.#alter(topicOf(topic), Object.fromEntries(ours));
     const { [topic]: _, ...others } = this.#record.topics;
     if (Object.keys(others).length === 0) {
-      await this.#releaseRates(moving);
-      this.#save({ topics: {}, rates: {} });
+      this.#save({ topics: {}, rates: await this.#releaseRates(moving) });
     } else this.#save({ ...this.#record, topics: others });
   }
 
-  async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
+  /**
+   * Removes the brokers' throttle rates, and returns the rates that remain because their broker is unreachable. They
+   * must stay saved. Otherwise the next throttle would take them for another tool's, and neither replace nor remove
+   * them.
+   */
+  async #releaseRates(moving: ReadonlySet<string>): Promise<Readonly<Record<string, string>>> {
     // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
     // may have started that reassignment and may depend on these rates.
     for (const topic of moving) {
       const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
-      if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return;
+      if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return {};
     }
     const { rates } = this.#record;
+    const remaining = new Map(Object.entries(rates ?? {}));
     for (const id of this.#client.nodeIds) {
       const given = rates?.[id];
       if (rates !== undefined && given === undefined) continue;
@@ -124,8 +129,10 @@ export class ReassignmentThrottle {
       const ours = throttleRateConfigs.filter(
         (name) => now[name] !== null && (rates === undefined || now[name] === given),
       );
-      await this.#alter(brokerOf(id), all(ours, null)).catch(ignoreNetworkError);
+      const outcome = await this.#alter(brokerOf(id), all(ours, null)).catch(ignoreNetworkError);
+      if (outcome !== null) remaining.delete(String(id));
     }
+    return Object.fromEntries(remaining);
   }
 
   #save(record: SavedReassignmentThrottles): void {
