@@ -30,6 +30,24 @@ export function requireOk(
   throw clusterErrorFromCode(errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, message, advice);
 }
 
+/** Like {@link requireOk}, for the only result in a response. Returns that result. */
+export function requireOkResult<Result extends { readonly errorCode: number; readonly errorMessage: string | null }>(
+  results: readonly Result[],
+): Result {
+  const [result] = results;
+  if (result?.errorCode === ErrorCode.NONE) return result;
+  throw clusterErrorFromCode(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null, null);
+}
+
+/** Whether the error only means that the coordinator is loading or has moved, so that a retry can succeed. */
+export function isTransientCoordinatorError(errorCode: number): boolean {
+  return (
+    errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
+    errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE ||
+    errorCode === ErrorCode.NOT_COORDINATOR
+  );
+}
+
 /**
  * Builds a ClusterError from a Kafka error code. It uses the broker's message unless that is empty or a dump of the
  * request. `advice` is dropped for authorization errors.

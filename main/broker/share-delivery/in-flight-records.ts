@@ -237,7 +237,7 @@ export class InFlightRecords {
     room: number,
     acquiredRanges: DeliveredOffsetRange[],
   ): void {
-    const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange: rowRecords } = wanted;
+    const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange } = wanted;
     if (this.#ranges.length === 0) {
       // Move the start offset up to the first record that was read, because compaction has removed any offsets before
       // it.
@@ -251,7 +251,7 @@ export class InFlightRecords {
     this.#append(first, last, { state: 'acquired', deliveryCount: 1, memberId, lockedUntilMs });
     let rowFirst = first;
     for (const { firstOffset } of batches) {
-      if (isStrict || firstOffset > last || firstOffset - rowFirst < rowRecords) continue;
+      if (isStrict || firstOffset > last || firstOffset - rowFirst < recordsPerRange) continue;
       acquiredRanges.push({ firstOffset: rowFirst, lastOffset: firstOffset - 1, deliveryCount: 1 });
       rowFirst = firstOffset;
     }

@@ -190,7 +190,7 @@ export class ShareFetchReader {
     { records, abortedTransactions }: ReadResult,
     recordsMax: number,
   ): ShareReadResult | null {
-    const { memberId, recordsPerRange: rowRecords, isStrict } = read;
+    const { memberId, recordsPerRange, isStrict } = read;
     const batches = readBatchOffsetRanges(records);
     if (batches.length === 0) return null;
     const given = partition.acquire({
@@ -198,7 +198,7 @@ export class ShareFetchReader {
       fetchOffset,
       batches,
       recordsMax,
-      recordsPerRange: rowRecords,
+      recordsPerRange,
       isStrict,
     });
     let acquired: readonly DeliveredOffsetRange[] = given;

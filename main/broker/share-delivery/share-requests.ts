@@ -2,6 +2,7 @@
 // (KIP-1206). It validates requests, applies their acknowledgements and builds the responses, as Kafka's KafkaApis
 // does.
 
+import { groupBy } from '../../core/group-by.ts';
 import { isShareMemberId } from '../coordinators/group/share/share-group-member.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -211,13 +212,8 @@ type TopicRow = { readonly topicId: string; readonly row: FetchRow };
 function byTopic<Row>(
   rows: readonly { readonly topicId: string; readonly row: Row }[],
 ): { topicId: string; partitions: Row[] }[] {
-  const topics = new Map<string, Row[]>();
-  for (const { topicId, row } of rows) {
-    const known = topics.get(topicId);
-    if (known === undefined) topics.set(topicId, [row]);
-    else known.push(row);
-  }
-  return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }));
+  const topics = groupBy(rows, ({ topicId }) => topicId);
+  return [...topics].map(([topicId, own]) => ({ topicId, partitions: own.map(({ row }) => row) }));
 }
 
 /**

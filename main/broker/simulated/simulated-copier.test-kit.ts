@@ -15,7 +15,9 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
-import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Clock, Random } from '../../runtime/runtime.ts';
+import { nullOnNetworkError } from './simulated-writer.test-kit.ts';
 
 export type CopierOptions = {
   readonly transactionalId: string;
@@ -126,7 +128,7 @@ export class SimulatedCopier {
       const response = await this.#send(await this.#leader(topic, partition), fetchApi, request, 12);
       const found = response?.responses[0]?.partitions[0];
       if (found?.errorCode === ErrorCode.NONE) return found;
-      await this.#pause();
+      await pause(this.#clock, pauseMs);
     }
   }
 
@@ -160,14 +162,14 @@ export class SimulatedCopier {
 
   /**
    * Retries `attempt` until it returns NONE. `attempt` returns an error code, or null if there was no response. Throws
-   * Refused after a non-retriable error or too many attempts.
+   * FatalRequestError after a non-retriable error or too many attempts.
    */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
       if (code === ErrorCode.NONE) return;
       if (code !== null && !retriable.has(code)) throw new FatalRequestError(`${what}: ${errorName(code)}`);
-      await this.#pause();
+      await pause(this.#clock, pauseMs);
     }
     throw new FatalRequestError(`${what}: still failing after ${attemptsMax} attempts`);
   }
@@ -193,21 +195,10 @@ export class SimulatedCopier {
   async #send<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null> {
     if (id < 0) return null;
     this.onRequest(id, api.name);
-    try {
-      return await this.#client.send(id, api, request, { timeoutMs: attemptTimeoutMs, version });
-    } catch (error) {
-      if (error instanceof NetworkError) return null;
-      throw error;
-    }
+    return this.#client.send(id, api, request, { timeoutMs: attemptTimeoutMs, version }).catch(nullOnNetworkError);
   }
 
   #nextBroker(): number {
     return this.#ids[this.#requestCount++ % this.#ids.length] ?? 1;
-  }
-
-  #pause(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#clock.at(this.#clock.monotonicMs() + pauseMs, resolve);
-    });
   }
 }

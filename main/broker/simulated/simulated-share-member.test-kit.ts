@@ -11,7 +11,9 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
-import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Clock, Random } from '../../runtime/runtime.ts';
+import { nullOnNetworkError } from './simulated-writer.test-kit.ts';
 
 const attemptTimeoutMs = 3000;
 const pauseMs = 30;
@@ -82,7 +84,7 @@ export class SimulatedShareMember {
         nextHeartbeatMs = this.#clock.monotonicMs() + 200;
       }
       await this.#fetchAll();
-      await this.#sleep();
+      await pause(this.#clock, pauseMs);
     }
   }
 
@@ -209,14 +211,7 @@ export class SimulatedShareMember {
   }
 
   #send<Q, P>(brokerId: number, api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
-    return this.#client.send(brokerId, api, request, { timeoutMs: attemptTimeoutMs }).catch((error: unknown) => {
-      if (error instanceof NetworkError) return null;
-      throw error;
-    });
-  }
-
-  #sleep(): Promise<void> {
-    return new Promise((resolve) => this.#clock.at(this.#clock.monotonicMs() + pauseMs, resolve));
+    return this.#client.send(brokerId, api, request, { timeoutMs: attemptTimeoutMs }).catch(nullOnNetworkError);
   }
 }
 

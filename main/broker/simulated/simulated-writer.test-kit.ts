@@ -9,6 +9,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
+import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 
 type Topic = MetadataResponse['topics'][number];
@@ -72,7 +73,7 @@ export class SimulatedWriter {
       const isAcknowledged: boolean = leader !== null && leader >= 0 && (await this.#produce(leader, partition, value));
       if (isAcknowledged) list.push(value++);
       else leader = null;
-      await this.#sleep();
+      await pause(this.#clock, pauseMs);
     }
   }
 
@@ -109,18 +110,12 @@ export class SimulatedWriter {
       if (found?.errorCode === ErrorCode.NONE) {
         return { records: found.records ?? Buffer.alloc(0), highWatermark: found.highWatermark };
       }
-      await this.#sleep();
+      await pause(this.#clock, pauseMs);
     }
-  }
-
-  #sleep(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#clock.at(this.#clock.monotonicMs() + pauseMs, resolve);
-    });
   }
 }
 
-function nullOnNetworkError(error: unknown): null {
+export function nullOnNetworkError(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;
 }

@@ -1,6 +1,7 @@
 // Backend for the Access screen, which manages ACLs, SCRAM users and client quotas. It uses the Kafka protocol, like
 // kafka-acls and kafka-configs, and passes Kafka's error messages through unchanged.
 
+import type { InputOf } from '../../contract/contract.ts';
 import {
   aclOperations,
   aclPatternTypes,
@@ -10,7 +11,6 @@ import {
   type AccessOutputs,
   type AclList,
   type AclView,
-  type QuotaEntityView,
   type QuotaKey,
   type QuotaView,
   type ScramUserView,
@@ -196,13 +196,7 @@ export class AccessAdmin {
     }));
   }
 
-  async #setQuota({
-    entity,
-    values,
-  }: {
-    entity: QuotaEntityView;
-    values: Record<string, number | null>;
-  }): Promise<null> {
+  async #setQuota({ entity, values }: InputOf<'access.setQuota'>): Promise<null> {
     const parts = entityParts.flatMap((part) => {
       const entityName = entity[part];
       return entityName === undefined ? [] : [{ entityType: entityTypes[part], entityName }];

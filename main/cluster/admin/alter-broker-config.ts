@@ -2,10 +2,8 @@
 
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, requireOk } from '../cluster-error.ts';
-import { configResourceType } from './config-views.ts';
-
-const operation = { set: 0, delete: 1 } as const;
+import { ClusterError, requireOkResult } from '../cluster-error.ts';
+import { configResourceType, buildConfigChange } from './config-views.ts';
 
 /**
  * Changes one dynamic broker config. A null `brokerId` changes the cluster-wide default, and a null `value` removes the
@@ -17,15 +15,14 @@ export async function alterBrokerConfig(
   { name, value }: { readonly name: string; readonly value: string | null },
   validateOnly = false,
 ): Promise<void> {
-  const configs = [{ name, value, configOperation: value === null ? operation.delete : operation.set }];
+  const configs = [buildConfigChange(name, value)];
   const resourceName = brokerId === null ? '' : String(brokerId);
   const body = { resources: [{ resourceType: configResourceType.broker, resourceName, configs }], validateOnly };
   if (brokerId !== null) await requireKnownBroker(client, brokerId);
   const response = await (brokerId === null
     ? client.sendToAny(incrementalAlterConfigsApi, body)
     : client.send(brokerId, incrementalAlterConfigsApi, body));
-  const result = response.responses[0];
-  requireOk(result?.errorCode, result?.errorMessage ?? null);
+  requireOkResult(response.responses);
 }
 
 /** Throws ClusterError if the broker is not in the cluster's metadata. */

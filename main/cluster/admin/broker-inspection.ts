@@ -15,7 +15,7 @@ import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-di
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { alterBrokerConfig, requireKnownBroker } from './alter-broker-config.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { requireOk } from '../cluster-error.ts';
+import { requireOk, requireOkResult } from '../cluster-error.ts';
 import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from './config-views.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
@@ -64,9 +64,9 @@ export class BrokerInspectionHandlers {
     await requireKnownBroker(this.#client, brokerId);
     const request = buildDescribeAllConfigsRequest(configResourceType.broker, String(brokerId));
     const response = await this.#client.send(brokerId, describeConfigsApi, request);
-    const result = response.results[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
-    return (result?.configs ?? []).map(toConfigView).sort((a, b) => (a.name < b.name ? -1 : 1));
+    return requireOkResult(response.results)
+      .configs.map(toConfigView)
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
   async #alterConfig(

@@ -9,7 +9,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { requireOk } from '../cluster-error.ts';
+import { requireOk, requireOkResult } from '../cluster-error.ts';
 
 const timeoutMs = 10_000;
 /** The first DeleteTopics version that uses the `topics` field instead of `topicNames`. */
@@ -39,9 +39,7 @@ export class ClusterAdmin {
     const configs = Object.entries(input.configs ?? {}).map(([key, value]) => ({ name: key, value }));
     const topics = [{ name, numPartitions, replicationFactor, configs }];
     const response = await this.#client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
-    const result = response.topics[0];
-    requireOk(result?.errorCode ?? -1, result?.errorMessage ?? null);
-    return { topicId: result?.topicId ?? '' };
+    return { topicId: requireOkResult(response.topics).topicId };
   }
 
   async #deleteTopics(names: readonly string[]): Promise<ClusterOutputs['topics.delete']> {

@@ -1,4 +1,4 @@
-// Builds DescribeConfigs requests and converts their responses to ConfigView.
+// Builds config requests, and converts DescribeConfigs responses to ConfigView.
 
 import type { ConfigKind, ConfigSource, ConfigView } from '../../contract/endpoints/topics.ts';
 import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire/protocol/messages/describe-configs.ts';
@@ -6,6 +6,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 
 /** Kafka's config resource type codes. */
 export const configResourceType = { topic: 2, broker: 4, brokerLogger: 8 } as const;
+const configOperation = { set: 0, delete: 1 } as const;
 
 const sources: readonly ConfigSource[] = ['unknown', 'topic', 'broker', 'cluster', 'static', 'default'];
 const kinds: readonly ConfigKind[] = [
@@ -23,6 +24,11 @@ const kinds: readonly ConfigKind[] = [
 
 /** First DescribeConfigs version that can include documentation (Kafka 2.6). */
 const firstVersionWithDocumentation = 3;
+
+/** Builds one entry of an IncrementalAlterConfigs request. A null value removes the override. */
+export function buildConfigChange(name: string, value: string | null) {
+  return { name, value, configOperation: value === null ? configOperation.delete : configOperation.set };
+}
 
 /** Builds a request for all configs of one topic or broker. */
 export function buildDescribeAllConfigsRequest(

@@ -3,25 +3,20 @@
 
 import type { LoggerView } from '../../contract/endpoints/brokers.ts';
 import type { LogLevel } from '../../core/loggers.ts';
-import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { requireOk } from '../cluster-error.ts';
+import { requireOkResult } from '../cluster-error.ts';
 import { requireKnownBroker } from './alter-broker-config.ts';
-import { buildDescribeAllConfigsRequest, configResourceType } from './config-views.ts';
-
-const operation = { set: 0, delete: 1 } as const;
+import { buildDescribeAllConfigsRequest, configResourceType, buildConfigChange } from './config-views.ts';
 
 /** Returns the broker's loggers sorted by name. Throws ClusterError. */
 export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
   await requireKnownBroker(client, brokerId);
   const request = buildDescribeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
   const response = await client.send(brokerId, describeConfigsApi, request);
-  const result = response.results[0];
-  requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);
-  return (result?.configs ?? [])
-    .map(({ name, value }) => ({ name, level: value ?? '' }))
+  return requireOkResult(response.results)
+    .configs.map(({ name, value }) => ({ name, level: value ?? '' }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -32,9 +27,8 @@ export async function setLogLevel(
   { logger, level }: { readonly logger: string; readonly level: LogLevel | null },
 ): Promise<void> {
   await requireKnownBroker(client, brokerId);
-  const configs = [{ name: logger, value: level, configOperation: level === null ? operation.delete : operation.set }];
+  const configs = [buildConfigChange(logger, level)];
   const resources = [{ resourceType: configResourceType.brokerLogger, resourceName: String(brokerId), configs }];
   const response = await client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
-  const result = response.responses[0];
-  requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);
+  requireOkResult(response.responses);
 }

@@ -14,11 +14,12 @@ import { partitionName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
+import { ClusterError, clusterErrorFromCode, isTransientCoordinatorError } from '../cluster-error.ts';
 import { describeProducers } from '../client/open-producers.ts';
 import {
   sendToLeaders,
@@ -32,7 +33,6 @@ import { describeListedTransactions, describeTransactions, listTransactions } fr
 const transactionKeyType = 1;
 const readUncommitted = 0;
 const readCommitted = 1;
-const latest = -1;
 /**
  * The time limit for fencing a producer. As in Kafka's admin client, it is also sent as the transaction timeout in
  * InitProducerId.
@@ -177,7 +177,7 @@ export class TransactionAdmin {
   ): Promise<ReadonlyMap<string, number>> {
     const led = partitionsWithLeader(this.#client, partitions);
     const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
-      listLeaderOffsets(this.#client, leader, topics, { timestamp: latest, isolationLevel }).catch(() => []),
+      listLeaderOffsets(this.#client, leader, topics, { timestamp: offsetSpec.latest, isolationLevel }).catch(() => []),
     );
     return new Map(
       listed
@@ -189,10 +189,5 @@ export class TransactionAdmin {
 }
 
 function isTransient(errorCode: number): boolean {
-  return (
-    errorCode === ErrorCode.CONCURRENT_TRANSACTIONS ||
-    errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
-    errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE ||
-    errorCode === ErrorCode.NOT_COORDINATOR
-  );
+  return errorCode === ErrorCode.CONCURRENT_TRANSACTIONS || isTransientCoordinatorError(errorCode);
 }

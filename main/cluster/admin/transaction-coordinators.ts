@@ -30,12 +30,12 @@ export async function listTransactions(
     client.nodeIds.map(async (coordinator) => {
       const response = await client.send(coordinator, listTransactionsApi, filters).catch(() => null);
       const hasFailed = response === null || response.errorCode !== ErrorCode.NONE;
-      return { coordinator, isSilent: hasFailed, found: hasFailed ? [] : response.transactionStates };
+      return { coordinator, hasFailed, found: hasFailed ? [] : response.transactionStates };
     }),
   );
   return {
     listed: responses.flatMap(({ coordinator, found }) => found.map((each) => ({ ...each, coordinator }))),
-    silentBrokers: responses.filter(({ isSilent: hasFailed }) => hasFailed).map(({ coordinator }) => coordinator),
+    silentBrokers: responses.filter(({ hasFailed }) => hasFailed).map(({ coordinator }) => coordinator),
   };
 }
 

@@ -62,7 +62,7 @@ export async function sendToLeaders<Result>(
       'start a broker that holds an in-sync replica of it',
     );
   }
-  return Promise.all([...byLeader].map(([leader, led]) => send(leader, byTopic(led))));
+  return Promise.all([...byLeader].map(([leader, led]) => send(leader, groupPartitionsByTopic(led))));
 }
 
 export async function listOffsets(
@@ -98,7 +98,7 @@ export async function listLeaderOffsets(
   );
 }
 
-function byTopic(partitions: readonly TopicPartition[]): readonly LeaderTopicPartitions[] {
+export function groupPartitionsByTopic(partitions: readonly TopicPartition[]): readonly LeaderTopicPartitions[] {
   return [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition }) => partition),

@@ -8,6 +8,7 @@ import type { RpcClient } from '../../wire/net/rpc-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
+import { configResourceType } from '../admin/config-views.ts';
 import { formatHostAndPort } from './connection-settings.ts';
 import type { FailureExplanation } from './causes.ts';
 
@@ -25,7 +26,6 @@ export type AdvertisedAddressResult = {
   readonly broker: Broker;
 };
 
-const brokerResource = 4;
 const hostsFile = '/etc/hosts of this machine';
 
 export async function checkAdvertisedAddresses(
@@ -106,9 +106,9 @@ async function suggestFixes(
  */
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {
-    const names = ['advertised.listeners'];
+    const resourceType = configResourceType.broker;
     const response = await client.send(describeConfigsApi, {
-      resources: [{ resourceType: brokerResource, resourceName: String(brokerId), configurationKeys: names }],
+      resources: [{ resourceType, resourceName: String(brokerId), configurationKeys: ['advertised.listeners'] }],
     });
     const result = response.results[0];
     if (result?.errorCode !== ErrorCode.NONE) return null;

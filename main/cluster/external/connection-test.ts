@@ -3,6 +3,7 @@
 // that returns metadata. Every wait has a timeout, and the cluster is never changed.
 
 import { lookup } from 'node:dns/promises';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import {
   sendsSecretInPlaintext,
@@ -142,8 +143,7 @@ class ConnectionTest {
       const tried: AdvertisedAddressResult[] = [];
       // Limit the number of brokers to test, because a Metadata response can list any number of them.
       const named = metadata.brokers.slice(0, brokersTriedMax);
-      for (let from = 0; from < named.length; from += concurrentChecksMax) {
-        const chunk = named.slice(from, from + concurrentChecksMax);
+      for (const chunk of splitIntoChunks(named, concurrentChecksMax)) {
         tried.push(...(await checkAdvertisedAddresses(client, chunk, reached, checker, () => this.#nowMs())));
       }
       for (const { step } of tried) this.#addStep(step);

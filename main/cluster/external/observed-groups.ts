@@ -17,6 +17,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
+import { isTransientCoordinatorError } from '../cluster-error.ts';
 import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
@@ -81,11 +82,10 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
       try {
         const response = await client.send(coordinator, listGroupsApi, {});
         if (response.errorCode !== ErrorCode.NONE) {
-          if (!isTransient(response.errorCode)) gaps.set('groups', errorName(response.errorCode));
+          if (!isTransientCoordinatorError(response.errorCode)) gaps.set('groups', errorName(response.errorCode));
           return;
         }
-        for (let from = 0; from < response.groups.length; from += groupsPerRequest) {
-          const chunkOfGroups = response.groups.slice(from, from + groupsPerRequest);
+        for (const chunkOfGroups of splitIntoChunks(response.groups, groupsPerRequest)) {
           const described = await describeListedGroups(client, coordinator, chunkOfGroups);
           const offsets = await fetchListedOffsets(client, coordinator, chunkOfGroups);
           const shared = await shareOffsetsOf(client, coordinator, chunkOfGroups, gaps);
@@ -174,7 +174,7 @@ async function shareOffsetsOf(
   try {
     const fetched = await fetchShareOffsets(client, coordinator, groupIds);
     for (const [groupId, { errorCode }] of fetched) {
-      const isRefused = errorCode !== ErrorCode.NONE && !isTransient(errorCode);
+      const isRefused = errorCode !== ErrorCode.NONE && !isTransientCoordinatorError(errorCode);
       if (isRefused) gaps.set(`offsets of group ${groupId}`, errorName(errorCode));
     }
     return fetched;
@@ -195,12 +195,12 @@ function report(
   nameOf: ReadonlyMap<string, string>,
   gaps: MissingPollData,
 ): ObservedGroup | null {
-  if (response !== null && isTransient(response.errorCode)) return null;
+  if (response !== null && isTransientCoordinatorError(response.errorCode)) return null;
   const described = response?.errorCode === ErrorCode.NONE ? response.detail : null;
   const committed =
     offsets === null ? null : extractCommittedOffsets(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
-    if (isTransient(committed.errorCode)) return null;
+    if (isTransientCoordinatorError(committed.errorCode)) return null;
     gaps.set(`offsets of group ${groupId}`, errorName(committed.errorCode));
   }
   return {
@@ -217,13 +217,3 @@ function report(
     offsets: committed?.offsets ?? [],
   };
 }
-
-function isTransient(errorCode: number): boolean {
-  return transientErrors.has(errorCode);
-}
-
-const transientErrors: ReadonlySet<number> = new Set([
-  ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-  ErrorCode.COORDINATOR_NOT_AVAILABLE,
-  ErrorCode.NOT_COORDINATOR,
-]);

@@ -48,42 +48,42 @@ const notMoving = { factor: 2, replicas: [1, 2], move: undefined };
 const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
 
 test('a reassignment that starts during a poll is shown by the next poll', async () => {
-  const { poll: look, move, keepMetadata } = await observed();
-  expect(await look()).toEqual(notMoving);
+  const { poll, move, keepMetadata } = await observed();
+  expect(await poll()).toEqual(notMoving);
   await keepMetadata();
   await move([1, 4]);
-  expect(await look()).toEqual(notMoving);
-  expect(await look()).toEqual(moving);
+  expect(await poll()).toEqual(notMoving);
+  expect(await poll()).toEqual(moving);
 });
 
 test('a reassignment cancelled during a poll is not shown as a missing replica', async () => {
-  const { poll: look, move, keepMetadata } = await observed();
-  await look();
+  const { poll, move, keepMetadata } = await observed();
+  await poll();
   await move([1, 4]);
-  expect(await look()).toEqual(moving);
+  expect(await poll()).toEqual(moving);
   await keepMetadata();
   await move(null);
-  expect(await look()).toEqual(moving);
-  expect(await look()).toEqual(notMoving);
+  expect(await poll()).toEqual(moving);
+  expect(await poll()).toEqual(notMoving);
 });
 
 test('a reassignment stays visible while the controller is unreachable', async () => {
-  const { poll: look, move, client } = await observed();
-  await look();
+  const { poll, move, client } = await observed();
+  await poll();
   await move([1, 4]);
-  await look();
+  await poll();
   vi.spyOn(client, 'sendToController').mockRejectedValue(new ClusterError('CONTROLLER_UNREACHABLE', 'no answer'));
-  expect(await look()).toEqual(moving);
-  expect(await look()).toEqual(moving);
+  expect(await poll()).toEqual(moving);
+  expect(await poll()).toEqual(moving);
 });
 
 test('a reassignment that only adds a replica ends when that replica is in sync', async () => {
-  const { poll: look, move, cluster } = await observed();
-  await look();
+  const { poll, move, cluster } = await observed();
+  await poll();
   await move([1, 2, 4]);
-  expect(await look()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });
+  expect(await poll()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });
   await cluster.start(4);
   await cluster.until(1, 'orders', ([partition]) => partition?.isrNodes.length === 3);
   await cluster.world.runFor(2000);
-  expect(await look()).toEqual({ factor: 3, replicas: [1, 2, 4], move: undefined });
+  expect(await poll()).toEqual({ factor: 3, replicas: [1, 2, 4], move: undefined });
 });

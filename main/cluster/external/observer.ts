@@ -1,10 +1,12 @@
 // Polls an external cluster as an ordinary client. Only the first Metadata request must succeed. If a later request
 // fails, the poll still returns the rest of its data.
 
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
+import { groupPartitionsByTopic } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum } from '../quorum/quorum-admin.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -14,7 +16,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
-import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
@@ -26,9 +28,7 @@ import { ReassignmentObserver } from './observed-moves.ts';
 import type { ClusterObservation, PartitionOffsetRange, ObservedBroker } from './observation.ts';
 import { deriveQuorumRole } from './quorum-role.ts';
 
-const latest = -1;
 const sizesOnDisk = 'sizes on disk';
-const earliest = -2;
 /** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
 /**
@@ -167,11 +167,11 @@ export class ClusterObserver {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
     );
-    const ends = await this.#offsets(all, latest, gaps);
+    const ends = await this.#offsets(all, offsetSpec.latest, gaps);
     const unknown = isFullPoll
       ? all
       : all.filter((each) => !this.#starts.has(partitionName(each.topic, each.partition)));
-    const starts = await this.#offsets(unknown, earliest, gaps);
+    const starts = await this.#offsets(unknown, offsetSpec.earliest, gaps);
     this.#starts = new Map([...(isFullPoll ? [] : this.#starts), ...starts]);
     return new Map<string, PartitionOffsetRange>(
       [...ends].map(([name, end]) => [name, { start: this.#starts.get(name) ?? null, end }]),
@@ -192,11 +192,10 @@ export class ClusterObserver {
     await Promise.all(
       [...byLeader]
         .map(async ([leader, led]) => {
-          for (let from = 0; from < led.length; from += partitionsMax) {
-            const byTopic = groupBy(led.slice(from, from + partitionsMax), ({ topic }) => topic);
-            const request = [...byTopic].map(([name, own]) => ({
+          for (const chunk of splitIntoChunks(led, partitionsMax)) {
+            const request = groupPartitionsByTopic(chunk).map(({ name, partitions: indexes }) => ({
               name,
-              partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
+              partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp })),
             }));
             const response = await this.#client.send(leader, listOffsetsApi, { replicaId: -1, topics: request });
             for (const topic of response.topics) {

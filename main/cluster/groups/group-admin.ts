@@ -7,6 +7,7 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { partitionName } from '../../core/ids.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -26,9 +27,6 @@ type GroupHandlers = Pick<
   | 'groups.lastOffsetChange'
   | 'groups.undoOffsetChange'
 >;
-
-const earliest = -2;
-const latest = -1;
 
 export class GroupAdmin {
   readonly #client: ClusterClient;
@@ -153,8 +151,8 @@ export class GroupAdmin {
         .filter((partition) => input.partitions?.includes(partition) ?? true)
         .map((partition) => ({ topic, partition }));
     });
-    const starts = await this.#listOffsets(requested, earliest);
-    const ends = await this.#listOffsets(requested, latest);
+    const starts = await this.#listOffsets(requested, offsetSpec.earliest);
+    const ends = await this.#listOffsets(requested, offsetSpec.latest);
     const timeMs = this.#timeOf(input.target);
     const atTimes = timeMs === null ? null : await this.#listOffsets(requested, timeMs);
     return requested.map(({ topic, partition }) => {

@@ -13,7 +13,7 @@ import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { findTopicInResponse } from '../client/topic-in-response.ts';
-import { ClusterError, isAuthorizationError, requireOk } from '../cluster-error.ts';
+import { ClusterError, isAuthorizationError, requireOk, isTransientCoordinatorError } from '../cluster-error.ts';
 import { extractCommittedOffsets, buildOffsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 
 const attemptsMax = 8;
@@ -48,7 +48,7 @@ export class GroupCoordinatorClient {
       try {
         const response = await this.#client.send(await this.#client.coordinatorOf(groupId), api, body);
         const errorCode = errorSource(response)?.errorCode ?? ErrorCode.NONE;
-        if (!coordinatorErrors.has(errorCode)) return response;
+        if (!isTransientCoordinatorError(errorCode)) return response;
         lastError = new ClusterError(
           errorName(errorCode),
           `the coordinator of ${groupId} is not ready: ${errorName(errorCode)}`,
@@ -119,12 +119,6 @@ export class GroupCoordinatorClient {
     });
   }
 }
-
-const coordinatorErrors: ReadonlySet<number> = new Set([
-  ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-  ErrorCode.COORDINATOR_NOT_AVAILABLE,
-  ErrorCode.NOT_COORDINATOR,
-]);
 
 /** Like requireOk, but supplies messages for the group errors that brokers send without one. */
 export function requireGroupOk(errorCode: number | undefined, message: string | null = null): void {

@@ -1,11 +1,13 @@
 // Previews what compaction would keep and remove in the closed segments of a replica, without changing the log.
 
+import { groupBy } from '../../core/group-by.ts';
 import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { previewBytesAsText } from './batch-fields.ts';
 import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
+import { readBytes, withOpenFile } from './read-file.ts';
 
 /** The maximum number of bytes that a preview scans. For a longer log, the result has `scannedAll: false`. */
 const scannedBytesMax = 64 * 1_048_576;
@@ -68,14 +70,10 @@ function readBeginning(
   path: string,
   bytesMax: number,
 ): { readonly bytes: Buffer; readonly isWhole: boolean } {
-  const file = disk.open(path, 'read');
-  try {
+  return withOpenFile(disk, path, (file) => {
     const size = file.size();
-    const bytes = Buffer.alloc(Math.min(size, bytesMax));
-    return { bytes: bytes.subarray(0, file.read(bytes, 0, bytes.length, 0)), isWhole: size <= bytesMax };
-  } finally {
-    file.close();
-  }
+    return { bytes: readBytes(file, 0, Math.min(size, bytesMax)), isWhole: size <= bytesMax };
+  });
 }
 
 /**
@@ -84,12 +82,7 @@ function readBeginning(
  * its batches.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
-  const byProducer = new Map<number, AbortedTransaction[]>();
-  for (const each of transactions) {
-    const known = byProducer.get(each.producerId);
-    if (known === undefined) byProducer.set(each.producerId, [each]);
-    else known.push(each);
-  }
+  const byProducer = groupBy(transactions, ({ producerId }) => producerId);
   return ({ isTransactional, producerId, baseOffset }) => {
     const own = isTransactional ? (byProducer.get(producerId) ?? []) : [];
     return own.some(({ firstOffset, lastOffset }) => firstOffset <= baseOffset && baseOffset <= lastOffset);

@@ -7,7 +7,8 @@ import {
   type IndexEntryView,
   type TimeIndexEntryView,
 } from '../../contract/endpoints/segments.ts';
-import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
+import type { Disk, File } from '../../runtime/runtime.ts';
+import { unlessMissing, withOpenFile } from './read-file.ts';
 
 /** An entry is a 4-byte relative offset and a 4-byte file position. */
 export const offsetIndexEntryBytes = 8;
@@ -105,16 +106,5 @@ function sampleIndexes(count: number): readonly number[] {
 }
 
 function withFile<Result>(disk: Disk, path: string, missing: Result, action: (file: File) => Result): Result {
-  let file: File;
-  try {
-    file = disk.open(path, 'read');
-  } catch (error) {
-    if (error instanceof DiskError && error.code === 'not-found') return missing;
-    throw error;
-  }
-  try {
-    return action(file);
-  } finally {
-    file.close();
-  }
+  return unlessMissing(missing, () => withOpenFile(disk, path, action));
 }

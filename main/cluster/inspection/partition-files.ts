@@ -4,8 +4,9 @@
 import { int64At } from '../../core/big-endian.ts';
 import type { LogFile, ReplicaLog, SegmentView } from '../../contract/endpoints/segments.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
-import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import type { Disk } from '../../runtime/runtime.ts';
 import { countIndexEntries, offsetIndexEntryBytes, timeIndexEntryBytes } from './index-entries.ts';
+import { readBytes, unlessMissing, withOpenFile } from './read-file.ts';
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
@@ -33,14 +34,15 @@ export class PartitionFiles {
   readonly exists: boolean;
   readonly #disk: Disk;
   readonly #logDir: string;
-  readonly #name: string;
+  /** The start of this partition's line in a checkpoint file. */
+  readonly #checkpointPrefix: string;
 
   constructor(disk: Disk, logDir: string, topic: string, partition: number) {
     this.#disk = disk;
     this.#logDir = logDir;
-    this.#name = `${topic}-${partition}`;
+    this.#checkpointPrefix = `${topic} ${partition} `;
     const found = disk.isDirectory(logDir) ? disk.list(logDir).find((name) => isNameOf(name, topic, partition)) : null;
-    this.directory = `${logDir}/${found ?? this.#name}`;
+    this.directory = `${logDir}/${found ?? `${topic}-${partition}`}`;
     this.exists = typeof found === 'string' && disk.isDirectory(this.directory);
   }
 
@@ -51,13 +53,7 @@ export class PartitionFiles {
   files(): readonly LogFile[] {
     return this.#disk.list(this.directory).flatMap((name) => {
       const path = `${this.directory}/${name}`;
-      try {
-        return [{ name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) }];
-      } catch (error) {
-        // Retention may delete a file after it was listed.
-        if (error instanceof DiskError && error.code === 'not-found') return [];
-        throw error;
-      }
+      return unlessMissing([], () => [{ name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) }]);
     });
   }
 
@@ -147,18 +143,12 @@ export class PartitionFiles {
 
   /** Reads a small file completely. Returns null if it is missing. */
   #readWholeFile(path: string): Buffer | null {
-    try {
-      return Buffer.from(this.#disk.readFile(path));
-    } catch (error) {
-      if (error instanceof DiskError && error.code === 'not-found') return null;
-      throw error;
-    }
+    return unlessMissing(null, () => Buffer.from(this.#disk.readFile(path)));
   }
 
   #checkpoint(file: string): number | null {
-    const own = `${this.#name.slice(0, this.#name.lastIndexOf('-'))} ${this.#name.slice(this.#name.lastIndexOf('-') + 1)} `;
-    const line = this.#lines(`${this.#logDir}/${file}`)?.find((each) => each.startsWith(own));
-    return line === undefined ? null : Number(line.slice(own.length));
+    const line = this.#lines(`${this.#logDir}/${file}`)?.find((each) => each.startsWith(this.#checkpointPrefix));
+    return line === undefined ? null : Number(line.slice(this.#checkpointPrefix.length));
   }
 
   #firstTimestamp(baseOffset: number): number | null {
@@ -177,21 +167,10 @@ export class PartitionFiles {
   }
 
   #sizeOf(path: string): number {
-    const file = this.#disk.open(path, 'read');
-    try {
-      return file.size();
-    } finally {
-      file.close();
-    }
+    return withOpenFile(this.#disk, path, (file) => file.size());
   }
 
   #read(path: string, position: number, length: number): Buffer {
-    const file = this.#disk.open(path, 'read');
-    try {
-      const target = Buffer.alloc(length);
-      return target.subarray(0, file.read(target, 0, length, position));
-    } finally {
-      file.close();
-    }
+    return withOpenFile(this.#disk, path, (file) => readBytes(file, position, length));
   }
 }

@@ -9,6 +9,7 @@ import {
   recordBatchOverheadBytes,
 } from '../../wire/records/record-batch.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
+import { readBytes, withOpenFile } from './read-file.ts';
 
 /**
  * The maximum number of bytes whose CRCs `readBatches` verifies in one call. Later batches are listed without a CRC
@@ -118,18 +119,4 @@ function headerAt(file: File, position: number, fileBytes: number): RecordBatch 
   if (size > remaining) return `the batch at ${position} ends ${size - remaining} bytes past the end of the file`;
   if (magic === 2 && bytes.length < recordBatchOverheadBytes) return `the batch at ${position} is cut off`;
   return new RecordBatch(magic === 2 ? bytes : readBytes(file, position, size));
-}
-
-function readBytes(file: File, position: number, length: number): Buffer {
-  const target = Buffer.alloc(length);
-  return target.subarray(0, file.read(target, 0, length, position));
-}
-
-function withOpenFile<Result>(disk: Disk, path: string, action: (file: File) => Result): Result {
-  const file = disk.open(path, 'read');
-  try {
-    return action(file);
-  } finally {
-    file.close();
-  }
 }

@@ -5,6 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
@@ -34,9 +35,6 @@ export type FetchOutcome = { readonly partition: number } & (
   | { readonly kind: 'throttled'; readonly leader: number }
   | { readonly kind: 'failed'; readonly errorCode: number; readonly message: string }
 );
-
-const earliestTimestamp = -2;
-const latestTimestamp = -1;
 
 export function unreachableLeaderOutcome(partition: number): FetchOutcome {
   const message = 'its leader could not be reached';
@@ -113,7 +111,7 @@ async function logBounds(
     const found = listed.filter(({ errorCode }) => errorCode === ErrorCode.NONE);
     return new Map(found.map(({ partition, offset }) => [partition, offset]));
   };
-  const [starts, ends] = await Promise.all([offsetsAt(earliestTimestamp), offsetsAt(latestTimestamp)]);
+  const [starts, ends] = await Promise.all([offsetsAt(offsetSpec.earliest), offsetsAt(offsetSpec.latest)]);
   for (const [partition, logStartOffset] of starts) {
     const endOffset = ends.get(partition);
     if (endOffset !== undefined) bounds.set(partition, { partition, logStartOffset, endOffset });

@@ -47,7 +47,7 @@ async function clusterWithBlockableLeader(seed: number) {
   };
   const bootstrap = [1, 2].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'page' });
-  return { world, door: leaderPort, client, messages: new Messages(client, runtime).handlers() };
+  return { world, leaderPort, client, messages: new Messages(client, runtime).handlers() };
 }
 
 const one: InputOf<'messages.produce'> = {
@@ -70,7 +70,7 @@ function packed(...values: string[]): string {
 }
 
 test('records are reported as definitely not written when the leader refuses connections', async () => {
-  const { world, door: leaderPort, messages } = await clusterWithBlockableLeader(1);
+  const { world, leaderPort, messages } = await clusterWithBlockableLeader(1);
   leaderPort.isClosed = true;
   const notWritten = {
     code: 'LEADER_NOT_AVAILABLE',
@@ -91,7 +91,7 @@ test('records are reported as definitely not written when the leader refuses con
 });
 
 test('a message that was sent without a response is reported as possibly written', async () => {
-  const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(2);
+  const { world, leaderPort, client, messages } = await clusterWithBlockableLeader(2);
   world.network.onData = (from, to, bytes) => {
     if (from !== clientNode || bytes.length < 6 || bytes.readInt16BE(apiKeyOffset) !== produceApi.key) return;
     leaderPort.isClosed = true;
@@ -104,7 +104,7 @@ test('a message that was sent without a response is reported as possibly written
 });
 
 test('a copy reports records with an unreachable leader as unreadable, not as deleted', async () => {
-  const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(3);
+  const { world, leaderPort, client, messages } = await clusterWithBlockableLeader(3);
   await world.settle(Promise.resolve(messages['messages.produce'](one)));
   const copy = {
     topic,

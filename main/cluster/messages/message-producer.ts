@@ -17,6 +17,7 @@ import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { topicIdAndSendOptions } from '../client/topic-address.ts';
@@ -214,7 +215,7 @@ export class MessageProducer {
         const where = { topic, partition, bytes: records.length };
         throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(named));
       }
-      await new Promise<void>((resolve) => clock.at(clock.monotonicMs() + retryMs, resolve));
+      await pause(clock, retryMs);
       // The metadata refresh fails if no broker is reachable. If the batch may have been written, ignore that failure
       // and keep retrying.
       await this.#client.refresh([topic]).catch((error: unknown) => {

@@ -4,6 +4,7 @@ import type { MessageOutputs, PartitionBounds, PartitionOffset } from '../../con
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -23,9 +24,6 @@ import { MessageReader } from './message-reader.ts';
 import { MessageSearch } from './message-search.ts';
 import { findNewestRecordPositions } from './newest-positions.ts';
 import type { SchemaRegistryProvider } from './schema-cache.ts';
-
-const earliestTimestamp = -2;
-const latestTimestamp = -1;
 
 export class Messages {
   readonly reader: MessageReader;
@@ -83,8 +81,8 @@ export class Messages {
     const partitions = input.partitions?.filter((partition) => partition < all.length) ?? all;
     const isolationLevel = isolation === 'read_committed' ? 1 : 0;
     const [starts, ends] = await Promise.all([
-      this.#offsets(topic, partitions, earliestTimestamp, isolationLevel),
-      this.#offsets(topic, partitions, latestTimestamp, isolationLevel),
+      this.#offsets(topic, partitions, offsetSpec.earliest, isolationLevel),
+      this.#offsets(topic, partitions, offsetSpec.latest, isolationLevel),
     ]);
     // Omit partitions whose leader did not respond. Otherwise they would look empty or fully read.
     const bounds = partitions.flatMap((partition): PartitionBounds[] => {
@@ -167,12 +165,16 @@ function findExpressionProblem(expression: string): string | null {
     compileFilter(expression);
     return null;
   } catch (error) {
-    if (error instanceof FilterError) return `${error.message} (at character ${error.at + 1})`;
+    if (error instanceof FilterError) return describeFilterError(error);
     throw error;
   }
 }
 
 export function rethrowAsInvalidFilter(error: unknown): never {
   if (!(error instanceof FilterError)) throw error;
-  throw new ClusterError('INVALID_FILTER', `${error.message} (at character ${error.at + 1})`, null, error);
+  throw new ClusterError('INVALID_FILTER', describeFilterError(error), null, error);
+}
+
+function describeFilterError({ message, at }: FilterError): string {
+  return `${message} (at character ${at + 1})`;
 }

@@ -3,14 +3,11 @@
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import type { ShapeGaps } from './shape-gaps.ts';
-
-/** The timestamps that have a special meaning in ListOffsets. */
-export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
 
 const partitionsPerRequest = 5000;
 const timeoutMs = 30_000;

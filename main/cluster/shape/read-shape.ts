@@ -8,10 +8,11 @@ import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 import { kafkaInternalTopics } from '../../core/internal-topics.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
 import { detectHiddenGroups, readGroups } from './read-groups.ts';
-import { offsetSpec, readOffsets } from './read-offsets.ts';
+import { readOffsets } from './read-offsets.ts';
 import { detectHiddenTopics, readIsElrEnabled, readTopics } from './read-topics.ts';
 import { ShapeGaps } from './shape-gaps.ts';
 

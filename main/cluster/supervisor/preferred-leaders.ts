@@ -7,6 +7,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
+import { groupPartitionsByTopic } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 const preferredElection = 0;
@@ -80,13 +81,10 @@ export class PreferredLeaderElection {
 
   async #elect(displaced: readonly DisplacedPartition[]): Promise<void> {
     if (displaced.length === 0) return;
-    const byTopic = new Map<string, number[]>();
-    for (const { topic, partition } of displaced) {
-      const partitions = byTopic.get(topic) ?? [];
-      partitions.push(partition);
-      byTopic.set(topic, partitions);
-    }
-    const topicPartitions = [...byTopic].map(([topic, partitions]) => ({ topic, partitions }));
+    const topicPartitions = groupPartitionsByTopic(displaced).map(({ name, partitions }) => ({
+      topic: name,
+      partitions,
+    }));
     const request = { electionType: preferredElection, topicPartitions, timeoutMs: requestTimeoutMs };
     await this.#client.sendToController(electLeadersApi, request, requestTimeoutMs);
   }

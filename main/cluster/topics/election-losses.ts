@@ -4,7 +4,7 @@
 import type { UncleanElectionPrediction } from '../../contract/endpoints/topics.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
@@ -13,7 +13,6 @@ import type { ClusterClient } from '../client/cluster-client.ts';
  * end offset.
  */
 const debuggingReplicaId = -2;
-const latest = -1;
 const timeoutMs = 5000;
 
 /** Returns a partition's last observed high watermark, or null if none was observed. */
@@ -40,7 +39,7 @@ export async function estimateUncleanElectionLosses(
   await Promise.all(
     [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, some]) => {
       if (brokerId === null) return;
-      const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: latest }));
+      const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: offsetSpec.latest }));
       const request = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
       // Some clusters reject ListOffsets with the debugging replica id. In that case the data loss is reported as
       // unknown.

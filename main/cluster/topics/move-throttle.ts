@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { configResourceType } from '../admin/config-views.ts';
+import { configResourceType, buildConfigChange } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
@@ -33,7 +33,6 @@ type Resource = { readonly type: number; readonly name: string };
 type Values = Readonly<Record<string, string | null>>;
 
 const timeoutMs = 10_000;
-const operation = { set: 0, delete: 1 } as const;
 const ownSource: Readonly<Record<number, number>> = { [configResourceType.topic]: 1, [configResourceType.broker]: 2 };
 const throttledReplicasConfigs = [
   'leader.replication.throttled.replicas',
@@ -160,11 +159,7 @@ export class ReassignmentThrottle {
    * override.
    */
   async #alter({ type, name }: Resource, values: Values): Promise<void> {
-    const configs = Object.entries(values).map(([config, value]) => ({
-      name: config,
-      value,
-      configOperation: value === null ? operation.delete : operation.set,
-    }));
+    const configs = Object.entries(values).map(([config, value]) => buildConfigChange(config, value));
     if (configs.length === 0) return;
     const body = { resources: [{ resourceType: type, resourceName: name, configs }], validateOnly: false };
     const response = await (type === configResourceType.broker

@@ -14,8 +14,13 @@ import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { requireOk } from '../cluster-error.ts';
-import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from '../admin/config-views.ts';
+import { requireOk, requireOkResult } from '../cluster-error.ts';
+import {
+  buildDescribeAllConfigsRequest,
+  toConfigView,
+  configResourceType,
+  buildConfigChange,
+} from '../admin/config-views.ts';
 import { describeBrokerFailure } from '../client/open-producers.ts';
 import { sendToLeaders, listOffsets, fetchPartitionNumbers } from '../client/partition-leaders.ts';
 import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
@@ -76,16 +81,11 @@ export class TopicAdmin {
         losses: await estimateUncleanElectionLosses(this.#client, topic, this.#lastEndOf),
       }),
       'topic.offsetsAt': ({ topic, wallMs }) => this.#offsetsAt(topic, wallMs),
-      'topic.deleteRecords': ({ topic, before }) => this.#deleteRecords(topic, before),
+      'topic.deleteRecords': (input) => this.#deleteRecords(input),
     };
   }
 
-  async #validate(input: {
-    topic: string;
-    partitions: number;
-    replicationFactor: number;
-    configs: Record<string, string>;
-  }): Promise<null> {
+  async #validate(input: InputOf<'topic.validate'>): Promise<null> {
     const { topic: name, partitions: numPartitions, replicationFactor } = input;
     const configs = Object.entries(input.configs).map(([key, value]) => ({ name: key, value }));
     const response = await this.#client.sendToController(
@@ -93,8 +93,7 @@ export class TopicAdmin {
       { topics: [{ name, numPartitions, replicationFactor, configs }], timeoutMs, validateOnly: true },
       timeoutMs,
     );
-    const result = response.topics[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
+    requireOkResult(response.topics);
     return null;
   }
 
@@ -104,9 +103,7 @@ export class TopicAdmin {
       buildDescribeAllConfigsRequest(configResourceType.topic, topic),
       timeoutMs,
     );
-    const result = response.results[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
-    return { configs: (result?.configs ?? []).map(toConfigView) };
+    return { configs: requireOkResult(response.results).configs.map(toConfigView) };
   }
 
   /**
@@ -120,23 +117,16 @@ export class TopicAdmin {
       { topics: [topic], timeoutMs, validateOnly: true },
       timeoutMs,
     );
-    const result = response.topics[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
-    const configs = (result?.configs ?? []).map((config) =>
+    const configs = (requireOkResult(response.topics).configs ?? []).map((config) =>
       toConfigView({ ...config, configType: 0, documentation: null, synonyms: [] }),
     );
     return { configs };
   }
 
-  async #alterConfigs(input: {
-    topic: string;
-    set: Record<string, string>;
-    unset: string[];
-    validateOnly: boolean;
-  }): Promise<null> {
+  async #alterConfigs(input: InputOf<'topic.alterConfigs'>): Promise<null> {
     const configs = [
-      ...Object.entries(input.set).map(([name, value]) => ({ name, configOperation: 0, value })),
-      ...input.unset.map((name) => ({ name, configOperation: 1, value: null })),
+      ...Object.entries(input.set).map(([name, value]) => buildConfigChange(name, value)),
+      ...input.unset.map((name) => buildConfigChange(name, null)),
     ];
     const response = await this.#client.sendToAny(
       incrementalAlterConfigsApi,
@@ -146,21 +136,12 @@ export class TopicAdmin {
       },
       timeoutMs,
     );
-    const result = response.responses[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
+    requireOkResult(response.responses);
     if (!input.validateOnly) await this.#waitUntilConfigsVisible(input);
     return null;
   }
 
-  #waitUntilConfigsVisible({
-    topic,
-    set,
-    unset,
-  }: {
-    topic: string;
-    set: Record<string, string>;
-    unset: string[];
-  }): Promise<void> {
+  #waitUntilConfigsVisible({ topic, set, unset }: InputOf<'topic.alterConfigs'>): Promise<void> {
     return pollUntil(this.#clock, async () => {
       const { configs } = await this.#configs(topic);
       const own = new Map(configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])));
@@ -177,16 +158,11 @@ export class TopicAdmin {
       { topics: [{ name, count, assignments }], timeoutMs, validateOnly },
       timeoutMs,
     );
-    const result = response.results[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
+    requireOkResult(response.results);
     return null;
   }
 
-  async #electLeaders(input: {
-    topic: string;
-    partitions: number[] | null;
-    unclean: boolean;
-  }): Promise<TopicOutputs['topic.electLeaders']> {
+  async #electLeaders(input: InputOf<'topic.electLeaders'>): Promise<TopicOutputs['topic.electLeaders']> {
     const partitions = input.partitions ?? (await fetchPartitionNumbers(this.#client, input.topic));
     const response = await this.#client.sendToController(
       electLeadersApi,
@@ -220,10 +196,8 @@ export class TopicAdmin {
     };
   }
 
-  async #deleteRecords(
-    topic: string,
-    before: readonly { partition: number; offset: number }[],
-  ): Promise<TopicOutputs['topic.deleteRecords']> {
+  async #deleteRecords(input: InputOf<'topic.deleteRecords'>): Promise<TopicOutputs['topic.deleteRecords']> {
+    const { topic, before } = input;
     await fetchPartitionNumbers(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));
     const requested = [...wanted.keys()].map((partition) => ({ topic, partition }));

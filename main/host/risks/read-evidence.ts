@@ -8,13 +8,14 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { describeProducers } from '../../cluster/client/open-producers.ts';
 import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
 import { OldestUnreadRecordCache } from '../../cluster/lag/unread-records.ts';
-import { offsetSpec, readOffsets } from '../../cluster/shape/read-offsets.ts';
+import { readOffsets } from '../../cluster/shape/read-offsets.ts';
 import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
 import { describeErrorCode, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 import {
   maxBrokerSetting,
   listPositions,

@@ -5,10 +5,10 @@
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
 import { alterBrokerConfig, requireKnownBroker } from '../../admin/alter-broker-config.ts';
-import { toConfigView, configResourceType } from '../../admin/config-views.ts';
+import { toConfigView, configResourceType, buildConfigChange } from '../../admin/config-views.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
 import { pollUntil } from '../../client/poll-until.ts';
-import { requireOk } from '../../cluster-error.ts';
+import { requireOk, requireOkResult } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
 /** Each broker's original `cordoned.log.dirs` value, or null if it was not set. */
@@ -21,7 +21,6 @@ export type CordonStore = {
 
 const setting = 'cordoned.log.dirs';
 const all = '*';
-const deleteOperation = 1;
 
 export class LeavingBrokerCordon {
   readonly #client: ClusterClient;
@@ -74,7 +73,7 @@ export class LeavingBrokerCordon {
   async clearInherited(brokerId: number): Promise<void> {
     const names = [...(await this.#ownSettings(brokerId)).keys()];
     if (names.length === 0) return;
-    const configs = names.map((name) => ({ name, value: null, configOperation: deleteOperation }));
+    const configs = names.map((name) => buildConfigChange(name, null));
     const resources = [{ resourceType: configResourceType.broker, resourceName: String(brokerId), configs }];
     const response = await this.#client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
     for (const { errorCode, errorMessage } of response.responses) requireOk(errorCode, errorMessage);
@@ -87,9 +86,9 @@ export class LeavingBrokerCordon {
       { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: null },
     ];
     const response = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
-    const result = response.results[0];
-    requireOk(result?.errorCode, result?.errorMessage ?? null);
-    const own = (result?.configs ?? []).map(toConfigView).filter(({ source }) => source === 'broker');
+    const own = requireOkResult(response.results)
+      .configs.map(toConfigView)
+      .filter(({ source }) => source === 'broker');
     return new Map(own.map(({ name, value }) => [name, value]));
   }
 }

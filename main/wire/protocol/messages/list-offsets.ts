@@ -13,6 +13,9 @@ import {
   type ResponseOf,
 } from '../schema.ts';
 
+/** The timestamps that have a special meaning in ListOffsets. */
+export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
+
 export const listOffsetsApi = api({
   key: 2,
   name: 'ListOffsets',

@@ -1,0 +1,28 @@
+// Helpers that read parts of a broker's files and always close them.
+
+import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
+
+export function withOpenFile<Result>(disk: Disk, path: string, action: (file: File) => Result): Result {
+  const file = disk.open(path, 'read');
+  try {
+    return action(file);
+  } finally {
+    file.close();
+  }
+}
+
+/** Reads `length` bytes, or fewer if the file ends before that. */
+export function readBytes(file: File, position: number, length: number): Buffer {
+  const target = Buffer.alloc(length);
+  return target.subarray(0, file.read(target, 0, length, position));
+}
+
+/** Returns the result of `read`, or `fallback` if the file does not exist. Retention may delete a file at any time. */
+export function unlessMissing<Result>(fallback: Result, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof DiskError && error.code === 'not-found') return fallback;
+    throw error;
+  }
+}
