@@ -44,7 +44,7 @@ export function classifyErrorResponse(status: number, body: string, host: string
   });
   const code = `CONNECT_${status}`;
   if (status === 401 || status === 403) {
-    const text = status === 401 ? `${host} refuses the login` : (message ?? `${host} denies this request`);
+    const text = status === 401 ? `${host} rejected the login` : (message ?? `${host} denies this request`);
     return failure('final', code, text, 'check the login in the Kafka Connect settings, and its permissions');
   }
   if (status === 429) return failure('final', code, `${host} limits the request rate`, 'try again later');

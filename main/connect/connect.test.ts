@@ -325,7 +325,7 @@ test('the connection test of a secured worker reports a missing CA certificate o
   const messageOf = async (access: ConnectAccess) =>
     (await testConnectWorkers({ ...access, ...environment }))[0]?.message;
   expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that authority to the worker’s certificates');
-  expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('refuses the login');
+  expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('rejected the login');
   const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');
   expect(await messageOf(access)).toBe('Kafka Connect 4.3.1, 8 connectors');
   expect((await open(access)['connect.list']({})).connectors).toHaveLength(8);

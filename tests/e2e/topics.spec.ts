@@ -236,7 +236,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   const where = page.getByRole('combobox', { name: 'Filter expression' });
   await where.fill('value.amount >');
   await where.press('Enter');
-  await expect(page.getByRole('alert')).toContainText('something is missing at the end');
+  await expect(page.getByRole('alert')).toContainText('the expression is incomplete');
   await where.fill('value.amount > 850 and value.items == 3');
   await where.press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'searched' })).toBeVisible();

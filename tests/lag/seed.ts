@@ -112,7 +112,7 @@ async function commitOffsets(bootstrap: string, extraGroups: number): Promise<vo
     const topics = [{ topicName: 'plain', partitions: [{ partitionIndex: 0, startOffset: 25 }] }];
     await retry('the share group', async () => {
       const request = { groupId: shareGroupId, topics };
-      const response = await coordinator.ask(shareGroupId, alterShareGroupOffsetsApi, request, (each) => each);
+      const response = await coordinator.send(shareGroupId, alterShareGroupOffsetsApi, request, (each) => each);
       throwOnError(shareGroupId, response.responses[0]?.partitions[0]?.errorCode ?? -1);
     });
   } finally {

@@ -55,7 +55,7 @@ export class SharePartitionManager {
     this.sessions = new ShareSessionCache(() => options.config().maxShareSessions);
     this.#reads = new ShareFetchReader({
       clock: options.clock,
-      led: (share) => this.#leaderPartitionOf(share),
+      leaderPartitionOf: (share) => this.#leaderPartitionOf(share),
       onBytesOut: options.onBytesOut,
     });
   }

@@ -53,7 +53,7 @@ type Found =
 export type ShareFetchReaderOptions = {
   readonly clock: Clock;
   /** Returns the topic partition behind a share partition, or an error code if this broker no longer leads it. */
-  readonly led: (partition: SharePartition) => Partition | number;
+  readonly leaderPartitionOf: (partition: SharePartition) => Partition | number;
   readonly onBytesOut: (bytes: number) => void;
 };
 
@@ -164,7 +164,7 @@ export class ShareFetchReader {
   }
 
   #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): Found {
-    const led = this.#options.led(partition);
+    const led = this.#options.leaderPartitionOf(partition);
     if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
     const limit: ReadLimit = isReadCommitted ? 'last-stable' : 'high-watermark';
     // Drop any in-flight records that retention or DeleteRecords has removed from the log.

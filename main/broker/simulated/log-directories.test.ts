@@ -87,7 +87,7 @@ async function untilMoved(
     if (!Object.values(locations).some((each) => each?.some(({ isFuture }) => isFuture) === true)) return locations;
     await cluster.world.runFor(50);
   }
-  throw new Error(`seed ${cluster.world.seed}: replicas of broker ${id} are still on their way`);
+  throw new Error(`seed ${cluster.world.seed}: replicas of broker ${id} are still being moved`);
 }
 
 async function readAll(cluster: SimulatedCluster, writer: ReturnType<SimulatedCluster['writer']>): Promise<number[][]> {

@@ -105,7 +105,7 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
       const killed = killBrokersMidRequest(cluster, program, 12);
       await cluster.world.settle(program.run(), 300_000);
       expect(killed().length).toBeGreaterThan(3);
-      expect(program.restarts, 'refusals that no retry helps against').toEqual([]);
+      expect(program.restarts, 'non-retriable errors').toEqual([]);
       await cluster.world.runFor(5000);
       await expectExactCopies(cluster, program);
     },

@@ -82,7 +82,7 @@ export class TransactionAdmin {
     const coordinator = await this.#coordinatorOf(transactionalId);
     const [view] = await describeTransactions(this.#client, coordinator, [transactionalId]);
     if (view === undefined) {
-      throw new ClusterError('TRANSACTIONAL_ID_NOT_FOUND', `no coordinator knows ${transactionalId} any more`);
+      throw new ClusterError('TRANSACTIONAL_ID_NOT_FOUND', `transactional id ${transactionalId} no longer exists`);
     }
     const requested = view.partitions.flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),

@@ -177,8 +177,8 @@ export class ClusterClient {
    * Marks a broker as unresponsive, or as responsive again, after a health check. A request to an unresponsive broker
    * fails immediately.
    */
-  setUnresponsive(nodeId: number, isSilent: boolean): void {
-    if (!isSilent) {
+  setUnresponsive(nodeId: number, isUnresponsive: boolean): void {
+    if (!isUnresponsive) {
       this.#unresponsive.delete(nodeId);
       return;
     }
@@ -189,7 +189,7 @@ export class ClusterClient {
     if (this.#preferred === nodeId || (this.#preferred ?? 0) < 0) this.#preferred = null;
   }
 
-  isSilent(nodeId: number): boolean {
+  isUnresponsive(nodeId: number): boolean {
     return this.#unresponsive.has(nodeId);
   }
 

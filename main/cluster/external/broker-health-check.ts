@@ -7,9 +7,9 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 export type BrokerHealthCheckOptions = {
   readonly clock: Clock;
   /** Sends a cheap request to the broker. Rejects if it does not respond in time. */
-  ask(brokerId: number, timeoutMs: number): Promise<unknown>;
+  ping(brokerId: number, timeoutMs: number): Promise<unknown>;
   /** Returns the pause between two health checks of a broker. */
-  everyMs(): number;
+  intervalMs(): number;
   /** Called when a broker stops responding or responds again. */
   onChange(brokerId: number): void;
 };
@@ -52,12 +52,12 @@ export class BrokerHealthCheck {
   follow(brokerIds: readonly number[]): void {
     for (const [id, health] of this.#healthByBroker) {
       if (brokerIds.includes(id)) continue;
-      const wasSilent = this.isSilent(id);
+      const wasUnresponsive = this.isUnresponsive(id);
       health.timer?.cancel();
       this.#healthByBroker.delete(id);
       // A broker that is no longer monitored does not count as unresponsive. Report that change now, because no later
       // health check will.
-      if (wasSilent) this.#options.onChange(id);
+      if (wasUnresponsive) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
       if (this.#healthByBroker.has(id)) continue;
@@ -68,15 +68,15 @@ export class BrokerHealthCheck {
   }
 
   /**
-   * Reschedules the waiting checks with the current `everyMs()`. Call it when that interval has changed, for example
+   * Reschedules the waiting checks with the current `intervalMs()`. Call it when that interval has changed, for example
    * after a page has opened.
    */
   soon(): void {
     for (const [id, health] of this.#healthByBroker)
-      if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.everyMs());
+      if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.intervalMs());
   }
 
-  isSilent(brokerId: number): boolean {
+  isUnresponsive(brokerId: number): boolean {
     return (this.#healthByBroker.get(brokerId)?.misses ?? 0) >= missesMax;
   }
 
@@ -90,16 +90,16 @@ export class BrokerHealthCheck {
   }
 
   #check(id: number, health: BrokerHealth): void {
-    const { clock, ask, everyMs, onChange } = this.#options;
+    const { clock, ping, intervalMs, onChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    const wasSilent = this.isSilent(id);
+    const wasUnresponsive = this.isUnresponsive(id);
     health.timer = null;
     health.unansweredSinceMs ??= nowMs;
     // A retry keeps the deadline of the failed attempt, so that it does not delay marking the broker as unresponsive.
     // Once the broker is marked, each check gets a new deadline.
     const attemptTimeoutMs =
-      health.lastResponseWallMs === null && !wasSilent ? firstResponseTimeoutMs : responseTimeoutMs;
-    const deadlineMs = (wasSilent ? nowMs : health.unansweredSinceMs) + attemptTimeoutMs;
+      health.lastResponseWallMs === null && !wasUnresponsive ? firstResponseTimeoutMs : responseTimeoutMs;
+    const deadlineMs = (wasUnresponsive ? nowMs : health.unansweredSinceMs) + attemptTimeoutMs;
     let isSettled = false;
     const settle = (responded: boolean): void => {
       if (isSettled || this.#healthByBroker.get(id) !== health) return;
@@ -110,12 +110,12 @@ export class BrokerHealthCheck {
         health.unansweredSinceMs = null;
       }
       health.misses = responded ? 0 : clock.monotonicMs() >= deadlineMs ? missesMax : health.misses + 1;
-      const isSilent = this.isSilent(id);
-      this.#scheduleCheck(id, health, responded || isSilent ? everyMs() : retryDelayMs);
-      if (isSilent !== wasSilent) onChange(id);
+      const isUnresponsive = this.isUnresponsive(id);
+      this.#scheduleCheck(id, health, responded || isUnresponsive ? intervalMs() : retryDelayMs);
+      if (isUnresponsive !== wasUnresponsive) onChange(id);
     };
     const deadline = clock.at(deadlineMs, () => settle(false));
-    ask(id, attemptTimeoutMs).then(
+    ping(id, attemptTimeoutMs).then(
       () => settle(true),
       () => settle(false),
     );

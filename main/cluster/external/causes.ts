@@ -46,7 +46,7 @@ export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureE
     )
   ) {
     return {
-      message: `${formatHostAndPort(where)} does not speak TLS`,
+      message: `${formatHostAndPort(where)} is not a TLS listener`,
       advice: 'use PLAINTEXT or SASL_PLAINTEXT here, or the port of the TLS listener',
     };
   }
@@ -76,12 +76,12 @@ export function explainCertificateFailure(
       return { message: `${certificateName} is not valid yet`, advice: 'check the clocks of both machines' };
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
       return {
-        message: `${certificateName} is not for ${host}: it names ${certificate?.names.join(', ') || 'nobody'}`,
+        message: `${certificateName} is not for ${host}: it names ${certificate?.names.join(', ') || 'no host'}`,
         advice: 'connect by one of these names, or add this one to the certificate',
       };
     default:
       return {
-        message: `${certificateName} is signed by ${certificate?.issuer || 'nobody'}, which is not trusted here (${problem})`,
+        message: `${certificateName} is signed by ${certificate?.issuer || 'an unknown issuer'}, which is not trusted here (${problem})`,
         advice: "give that authority's certificate (PEM) as CA",
       };
   }
@@ -113,7 +113,7 @@ export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, i
       advice: 'it is not a Kafka broker, is older than 0.10, or has reached its connection limit',
     };
   }
-  return { message: `${formatHostAndPort(where)} does not speak Kafka: ${text}`, advice: 'check the port' };
+  return { message: `${formatHostAndPort(where)} is not a Kafka broker: ${text}`, advice: 'check the port' };
 }
 
 export function explainLoginFailure(error: unknown, mechanism: string): FailureExplanation {

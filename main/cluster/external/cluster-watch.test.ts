@@ -38,14 +38,14 @@ async function watched(seed: number, slowMs = 0) {
   const bootstrap = [1, 2, 3].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'watch' });
   const healthCheckClient = new ClusterClient({ runtime, bootstrap, clientId: 'pulse' });
-  const page = { isOpen: true, looks: 0 };
+  const page = { isOpen: true, polls: 0 };
   const watch = new ClusterWatcher({
     client,
     healthCheckClient,
     clock: runtime.clock,
     settings,
     isWatched: () => page.isOpen,
-    onPoll: () => (page.looks += 1),
+    onPoll: () => (page.polls += 1),
   });
   const metadata = client.metadata.bind(client);
   vi.spyOn(client, 'metadata').mockImplementationOnce(async (timeoutMs) => {
@@ -121,11 +121,11 @@ test('each poll sends at most one OffsetFetch per coordinator', async () => {
   await commitFor(groupIds, all);
   await cluster.world.runFor(5000);
   const send = vi.spyOn(client, 'send');
-  const before = page.looks;
+  const before = page.polls;
   await cluster.world.runFor(10_000);
   const offsetFetches = send.mock.calls.filter(([, api]) => api === offsetFetchApi).length;
   expect(offsetFetches).toBeGreaterThan(0);
-  expect(offsetFetches).toBeLessThanOrEqual(3 * (page.looks - before + 1));
+  expect(offsetFetches).toBeLessThanOrEqual(3 * (page.polls - before + 1));
   const seen = watch.view.view().groups.map(({ groupId, totalLag }) => ({ groupId, totalLag }));
   expect(seen.toSorted((a, b) => a.groupId.localeCompare(b.groupId, 'en', { numeric: true }))).toEqual(
     groupIds.map((groupId) => ({ groupId, totalLag: 0 })),
@@ -145,9 +145,9 @@ test('pollNow() resolves only after the view has been updated, even if no page i
   const { topics: seen, wallMs } = watch.view.view();
   expect(seen.map(({ topic }) => topic).sort()).toEqual(['invoices', 'orders']);
   expect(wallMs - startedMs).toBeLessThan(10_000);
-  const looks = page.looks;
+  const polls = page.polls;
   await cluster.world.runFor(10_000);
-  expect(page.looks).toBe(looks);
+  expect(page.polls).toBe(polls);
   watch.stop();
 });
 
@@ -212,9 +212,9 @@ test('an unreachable controller is reported and does not lengthen the polling in
     throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does');
   });
   await cluster.world.runFor(10_000);
-  const before = page.looks;
+  const before = page.polls;
   await cluster.world.runFor(30_000);
-  expect(page.looks - before).toBeGreaterThanOrEqual(3);
+  expect(page.polls - before).toBeGreaterThanOrEqual(3);
   expect(watch.view.facts.external).toMatchObject({ everyMs: 2000, isControllerSilent: true });
   expect(watch.view.view().partitions).toHaveLength(6);
   controllerSpy.mockRestore();
@@ -226,25 +226,25 @@ test('an unreachable controller is reported and does not lengthen the polling in
 test('a slow first poll does not delay the next one', async () => {
   const { cluster, watch, page } = await watched(10, 2000);
   await cluster.world.runFor(8000);
-  expect(page.looks).toBeGreaterThan(1);
+  expect(page.polls).toBeGreaterThan(1);
   watch.stop();
 });
 
 test('polls every 2 s with a page open, every 30 s without, and immediately when a page opens', async () => {
   const { cluster, watch, page } = await watched(1);
   await cluster.world.runFor(20_000);
-  expect(page.looks).toBeGreaterThanOrEqual(9);
-  expect(page.looks).toBeLessThanOrEqual(11);
+  expect(page.polls).toBeGreaterThanOrEqual(9);
+  expect(page.polls).toBeLessThanOrEqual(11);
   page.isOpen = false;
   await cluster.world.runFor(5000);
-  const before = page.looks;
+  const before = page.polls;
   await cluster.world.runFor(60_000);
-  expect(page.looks - before).toBe(2);
+  expect(page.polls - before).toBe(2);
   await cluster.world.runFor(5000);
   page.isOpen = true;
   watch.soon();
   await cluster.world.runFor(500);
-  expect(page.looks - before).toBe(3);
+  expect(page.polls - before).toBe(3);
   watch.stop();
 });
 
@@ -267,8 +267,8 @@ test('a broker failure produces events, and if all brokers fail, the last view s
   expect(view.facts).toMatchObject({ state: 'degraded', problem: 'no broker of this cluster responds' });
   expect(view.view().brokers.some(({ process }) => process === 'running')).toBe(false);
   expect(view.topicCount).toBe(1);
-  const before = page.looks;
+  const before = page.polls;
   await cluster.world.runFor(120_000);
-  expect(page.looks - before).toBeLessThanOrEqual(3);
+  expect(page.polls - before).toBeLessThanOrEqual(3);
   watch.stop();
 });

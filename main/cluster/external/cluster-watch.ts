@@ -80,8 +80,8 @@ export class ClusterWatcher {
     this.#observer = new ClusterObserver(options.client, options.controllerClient ?? options.client);
     this.#healthCheck = new BrokerHealthCheck({
       clock: options.clock,
-      ask: (id, timeoutMs) => this.#pingBroker(id, timeoutMs),
-      everyMs: () => (options.isWatched() ? healthCheckIntervalMs : unwatchedIntervalMs),
+      ping: (id, timeoutMs) => this.#pingBroker(id, timeoutMs),
+      intervalMs: () => (options.isWatched() ? healthCheckIntervalMs : unwatchedIntervalMs),
       onChange: (id) => this.#onHealthChange(id),
     });
     const { bootstrap, environment, readOnly: isReadOnly, registry } = options.settings;
@@ -227,20 +227,20 @@ export class ClusterWatcher {
   #onHealthChange(id: number): void {
     if (this.#isStopped) return;
     const { client, controllerClient = client, otherClients = [], onPoll } = this.#options;
-    const isSilent = this.#healthCheck.isSilent(id);
-    if (isSilent) this.#brokerFailureCount += 1;
-    for (const each of new Set([client, controllerClient, ...otherClients])) each.setUnresponsive(id, isSilent);
+    const isUnresponsive = this.#healthCheck.isUnresponsive(id);
+    if (isUnresponsive) this.#brokerFailureCount += 1;
+    for (const each of new Set([client, controllerClient, ...otherClients])) each.setUnresponsive(id, isUnresponsive);
     if (this.#last !== null) this.#publishBrokers(this.#last);
     this.#publishProblem();
     // When a broker responds again, schedule a full poll, because the cached log start offsets and sizes may be stale.
-    if (!isSilent) this.#observer.scheduleFullPoll();
-    if (!isSilent && !this.#isPolling) this.#schedulePoll(0);
+    if (!isUnresponsive) this.#observer.scheduleFullPoll();
+    if (!isUnresponsive && !this.#isPolling) this.#schedulePoll(0);
     onPoll();
   }
 
   #publishProblem(): void {
     const ids = [...(this.#last?.brokers.keys() ?? [])];
-    const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isSilent(id));
+    const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isUnresponsive(id));
     const problem =
       this.#failure ??
       (isEveryBrokerUnreachable ? 'No broker responds at the address that the cluster advertises for it.' : null);
@@ -289,17 +289,17 @@ export class ClusterWatcher {
     );
     for (const id of new Set([...brokers.keys(), ...assigned, ...this.#published.keys()])) {
       const now = brokers.get(id);
-      const isSilent = this.#healthCheck.isSilent(id);
-      const current = JSON.stringify([now, isSilent]);
+      const isUnresponsive = this.#healthCheck.isUnresponsive(id);
+      const current = JSON.stringify([now, isUnresponsive]);
       if (this.#published.get(id) === current) continue;
       this.#published.set(id, current);
       const known = now ?? this.view.brokerFacts(id) ?? { host: '', port: 0, rack: null };
       const { host, port, rack }: Pick<ObservedBroker, 'host' | 'port' | 'rack'> = known;
-      const lastSeenWallMs = isSilent ? this.#healthCheck.lastResponseWallMs(id) : null;
+      const lastSeenWallMs = isUnresponsive ? this.#healthCheck.lastResponseWallMs(id) : null;
       this.view.setProcess(
         { id, host, port, rack, controllerPort: null, metricsPort: null, logDir: null, lastSeenWallMs },
         {
-          process: now === undefined ? 'absent' : isSilent ? 'unreachable' : 'running',
+          process: now === undefined ? 'absent' : isUnresponsive ? 'unreachable' : 'running',
           pid: null,
           startedWallMs: null,
           problem: null,

@@ -109,17 +109,17 @@ async function closedPort(): Promise<number> {
 }
 
 /** Resolves only localhost and IP addresses, without querying DNS. */
-const surroundings = {
+const lookups = {
   resolve: (host: string) =>
     isIP(host) === 0 && host !== 'localhost'
       ? Promise.reject(Object.assign(new Error('no such name'), { code: 'ENOTFOUND' }))
       : Promise.resolve([host === 'localhost' ? '127.0.0.1' : host]),
-  speaksTls: acceptsTlsHandshake,
+  acceptsTls: acceptsTlsHandshake,
 };
 
 function run(port: number, changes: Partial<ConnectionSettings> = {}, timeoutMs = 2000) {
   const settings = { bootstrap: [{ host: '127.0.0.1', port }], protocol: 'PLAINTEXT' as const, credentials: null };
-  return testConnection({ runtime, settings: { ...settings, tls: null, ...changes }, timeoutMs, surroundings });
+  return testConnection({ runtime, settings: { ...settings, tls: null, ...changes }, timeoutMs, lookups });
 }
 
 const noTls: ClientTls = { trusted: null, certificateChain: null, privateKey: null };
@@ -190,7 +190,7 @@ test('detects a plaintext client on a TLS listener, and a TLS client on a plaint
   const tls = { protocol: 'SSL' as const, tls: noTls };
   expect(lastOf(await run(await broker(), tls))).toMatchObject({
     stage: 'tls',
-    message: expect.stringContaining('does not speak TLS') as string,
+    message: expect.stringContaining('is not a TLS listener') as string,
   });
 });
 

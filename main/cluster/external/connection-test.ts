@@ -38,12 +38,12 @@ import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-han
 export type DnsAndTlsLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
-  speaksTls(where: ConnectOptions): Promise<boolean>;
+  acceptsTls(where: ConnectOptions): Promise<boolean>;
 };
 
 const systemLookups: DnsAndTlsLookups = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
-  speaksTls: acceptsTlsHandshake,
+  acceptsTls: acceptsTlsHandshake,
 };
 
 export type ConnectionTestOptions = {
@@ -51,7 +51,7 @@ export type ConnectionTestOptions = {
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
-  readonly surroundings?: DnsAndTlsLookups;
+  readonly lookups?: DnsAndTlsLookups;
   /** Called as each step finishes. */
   readonly onStep?: (step: ConnectionStep) => void;
 };
@@ -103,7 +103,7 @@ class ConnectionTest {
   constructor(options: ConnectionTestOptions) {
     this.#options = options;
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
-    this.#lookups = options.surroundings ?? systemLookups;
+    this.#lookups = options.lookups ?? systemLookups;
     const { network } = options.runtime;
     const { tls } = options.settings;
     this.#network = tls === null ? network : wrapNetworkWithTls(network, tls);
@@ -215,7 +215,7 @@ class ConnectionTest {
     } catch (error) {
       const isTls =
         this.#options.settings.tls === null &&
-        (await this.#lookups.speaksTls({ ...where, timeoutMs: this.#timeoutMs }));
+        (await this.#lookups.acceptsTls({ ...where, timeoutMs: this.#timeoutMs }));
       return fail(explainApiVersionsFailure(where, error, isTls));
     }
   }

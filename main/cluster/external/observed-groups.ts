@@ -42,10 +42,10 @@ export class GroupObserver {
   readonly #orphanPolls = new Map<string, number>();
 
   async poll(client: ClusterClient, gaps: MissingPollData): Promise<ClusterObservation['groups']> {
-    const { groups, answered, loading } = await observeGroups(client, gaps);
+    const { groups, respondedCoordinators, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
       const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
-      const isGone = answered.has(group.coordinator) && !loading.has(groupId);
+      const isGone = respondedCoordinators.has(group.coordinator) && !loading.has(groupId);
       if (groups.has(groupId) || isGone || polls > orphanPollsMax) {
         this.#orphanPolls.delete(groupId);
         continue;
@@ -64,7 +64,7 @@ type ObservedGroups = Map<string, { coordinator: number; report: ObservedGroup }
 type GroupPollResult = {
   readonly groups: ObservedGroups;
   /** The ids of the coordinators whose groups were fetched successfully. */
-  readonly answered: ReadonlySet<number>;
+  readonly respondedCoordinators: ReadonlySet<number>;
   /**
    * The groups that were listed, but for which the coordinator then returned a transient error such as
    * COORDINATOR_LOAD_IN_PROGRESS.
@@ -75,7 +75,7 @@ type GroupPollResult = {
 async function observeGroups(client: ClusterClient, gaps: MissingPollData): Promise<GroupPollResult> {
   const nameOf = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
   const groups: ObservedGroups = new Map();
-  const answered = new Set<number>();
+  const respondedCoordinators = new Set<number>();
   const loading = new Set<string>();
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
@@ -100,13 +100,13 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
               });
           }
         }
-        answered.add(coordinator);
+        respondedCoordinators.add(coordinator);
       } catch (error) {
         gaps.fail(`groups of broker ${coordinator}`, error);
       }
     }),
   );
-  return { groups, answered, loading };
+  return { groups, respondedCoordinators, loading };
 }
 
 type DescribedGroups = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;

@@ -232,7 +232,7 @@ export class ClusterObserver {
           }
         } catch (error) {
           gaps.fail(sizesOnDisk, error);
-          this.#areSizesMissing ||= !this.#client.isSilent(id);
+          this.#areSizesMissing ||= !this.#client.isUnresponsive(id);
           this.#sizesGap = errorMessage(error);
         }
         return [id, brokerSizes] as const;

@@ -85,7 +85,7 @@ export class ActiveFaults {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, failedRequests } : each));
   }
 
-  of(brokerId: number): BrokerFaults {
+  faultsFor(brokerId: number): BrokerFaults {
     return faultsToApplyOnBroker(brokerId, this.#faults, this.#brokerIds());
   }
 

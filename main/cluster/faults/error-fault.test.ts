@@ -32,7 +32,7 @@ test('an error fault passes its failure count to a restarted broker, and is remo
   });
   const { id } = await control.add({ ...fault, topic: 'orders', count: 3 });
   control.requestsFailed(id, 2);
-  expect(control.of(1).errors).toMatchObject([{ count: 3, failed: 2, errorCode: 19 }]);
+  expect(control.faultsFor(1).errors).toMatchObject([{ count: 3, failed: 2, errorCode: 19 }]);
   expect(control.all.map(describeActiveFault)).toEqual([
     'broker 1 fails 3 Produce requests for orders with NOT_ENOUGH_REPLICAS (2 so far)',
   ]);

@@ -63,8 +63,8 @@ export class FaultControl {
   }
 
   /** Returns the faults that a starting broker must apply. */
-  of(brokerId: number): BrokerFaults {
-    return this.#active.of(brokerId);
+  faultsFor(brokerId: number): BrokerFaults {
+    return this.#active.faultsFor(brokerId);
   }
 
   async add(fault: Fault): Promise<ActiveFault> {
@@ -129,7 +129,7 @@ export class FaultControl {
   }
 
   /** Handles a broker's report that a `hold` fault has paused a message. */
-  held(report: HeldMessageReport): void {
+  onMessageHeld(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
     // Ignore the report if the fault has already been cleared. The broker releases the message as soon as it learns of
@@ -241,7 +241,7 @@ export class FaultControl {
   #applyTo(brokerId: number): Promise<void> {
     const number = ++this.#number;
     const { clock, send } = this.#options;
-    if (!send(brokerId, { type: 'faults', number, faults: this.#active.of(brokerId) })) return Promise.resolve();
+    if (!send(brokerId, { type: 'faults', number, faults: this.#active.faultsFor(brokerId) })) return Promise.resolve();
     return new Promise((resolve) => {
       const waiting: PendingConfirmation = {
         brokerId,

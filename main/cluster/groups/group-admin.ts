@@ -92,7 +92,7 @@ export class GroupAdmin {
   async delete(groupId: string): Promise<void> {
     const change = this.#undo.remember(groupId, 'deletion', await this.#fetchCommittedOrEmpty(groupId));
     const body = { groupsNames: [groupId] };
-    const response = await this.#coordinator.ask(groupId, deleteGroupsApi, body, (each) => each.results[0]);
+    const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
     const errorCode = response.results[0]?.errorCode;
     if (errorCode !== ErrorCode.NONE) this.#undo.forget(change);
     requireGroupOk(errorCode);

@@ -37,7 +37,7 @@ export class GroupCoordinatorClient {
    * Sends a request to the group's coordinator, and retries while the coordinator is moving or loading. `errorSource`
    * returns the part of the response whose error code is checked for that.
    */
-  async ask<Q, P>(
+  async send<Q, P>(
     groupId: string,
     api: Api<Q, P>,
     body: RequestBody<Q>,
@@ -71,7 +71,7 @@ export class GroupCoordinatorClient {
    */
   async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
     const request = buildOffsetFetchRequest(groupId, requireStable);
-    const response = await this.ask(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
+    const response = await this.send(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);
     const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
     const { errorCode, offsets } = extractCommittedOffsets(
@@ -98,7 +98,7 @@ export class GroupCoordinatorClient {
       }),
     }));
     const body = { groupId, ...noMember, topics };
-    const response = await this.ask(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
+    const response = await this.send(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
     return offsets.map(({ topic, partition }) => {
       const topicResponse = findTopicInResponse(response.topics, { name: topic, topicId: topicIdOf(topic) });
       return topicResponse?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
@@ -111,7 +111,7 @@ export class GroupCoordinatorClient {
       name,
       partitions: some.map(({ partition }) => ({ partitionIndex: partition })),
     }));
-    const response = await this.ask(groupId, offsetDeleteApi, { groupId, topics }, (each) => each);
+    const response = await this.send(groupId, offsetDeleteApi, { groupId, topics }, (each) => each);
     if (response.errorCode !== ErrorCode.NONE) return partitions.map(() => response.errorCode);
     return partitions.map(({ topic, partition }) => {
       const topicResponse = response.topics.find(({ name }) => name === topic)?.partitions;

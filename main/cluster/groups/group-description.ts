@@ -20,7 +20,7 @@ export async function describeGroup(
   groupId: string,
 ): Promise<GroupDetail> {
   const body = { groups: [groupId] };
-  const response = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
+  const response = await coordinator.send(groupId, describeGroupsApi, body, (each) => each.groups[0]);
   const group = response.groups[0];
   // DescribeGroups reports consumer (KIP-848), share and streams groups as dead or not found, so try their own APIs.
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {

@@ -129,7 +129,7 @@ test('undo is rejected after the group has committed new offsets', async () => {
 test('undo is rejected while the group has members', async () => {
   await settle(admin['groups.reset'](toStart));
   await settle(
-    coordinator.ask(
+    coordinator.send(
       groupId,
       consumerGroupHeartbeatApi,
       {

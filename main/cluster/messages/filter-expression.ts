@@ -306,7 +306,7 @@ class Parser {
     }
     const name = scopeNames.find((known) => known === text);
     if (name === undefined) {
-      throw new FilterError(`unknown name ${token.text}; there are ${scopeNames.join(', ')}`, token.at);
+      throw new FilterError(`unknown name ${token.text}; valid names are ${scopeNames.join(', ')}`, token.at);
     }
     if (name === 'timestamp') return (scope) => new EpochMilliseconds(textOf(scope.timestamp));
     return (scope) => scope[name];
@@ -321,7 +321,7 @@ const hints: Readonly<Record<string, string>> = {
 };
 
 function unexpected({ kind, text, at }: FilterToken): FilterError {
-  if (kind === 'end') return new FilterError('something is missing at the end', at);
+  if (kind === 'end') return new FilterError('the expression is incomplete', at);
   const hint = Object.hasOwn(hints, text.toLowerCase()) ? hints[text.toLowerCase()] : undefined;
   return new FilterError(`${JSON.stringify(text)} is not expected here${hint ? `; write ${hint}` : ''}`, at);
 }

@@ -34,7 +34,8 @@ export class DateLiteral {
 export class EpochMilliseconds extends JsonNumber {}
 
 const quotedLengthMax = 60;
-const withoutZone = 'a date or time without a time zone is not an instant or a number; compare it with one in quotes';
+const withoutZone =
+  'a date or time without a time zone is not an instant or a number; compare it with a quoted date or time';
 
 export function isTimeValue(value: unknown): value is TimeValue | EpochMilliseconds {
   return value instanceof TimeValue || value instanceof EpochMilliseconds;

@@ -54,7 +54,8 @@ export function tokenizeFilter(text: string): readonly FilterToken[] {
 function unreadable(text: string, at: number): FilterError {
   const sign = text.charAt(at);
   if (/["'“”„«‘’‚]/.test(sign)) return new FilterError(`the text that begins with ${sign} has no closing quote`, at);
-  if (sign === '&' || sign === '|') return new FilterError(`write ${sign === '&' ? 'and' : 'or'} for ${sign}`, at);
+  if (sign === '&' || sign === '|')
+    return new FilterError(`use "${sign === '&' ? 'and' : 'or'}" instead of ${sign}`, at);
   return new FilterError(`${JSON.stringify(sign)} is not a valid character here`, at);
 }
 

@@ -65,8 +65,8 @@ type RecordErrorMessages = ReadonlyMap<number, string | null>;
 type IndexedRecord = { readonly index: number; readonly record: NewRecord };
 
 type ProduceAttempt =
-  /** The request completed. `answer` is null with acks=0. */
-  | { readonly kind: 'answered'; readonly answer: ProduceResponse | null }
+  /** The request completed. `response` is null with acks=0. */
+  | { readonly kind: 'completed'; readonly response: ProduceResponse | null }
   /** The request was sent but no response arrived. Only the log shows whether the batch was written. */
   | { readonly kind: 'lost' }
   /** The request was never sent. */
@@ -152,11 +152,12 @@ export class MessageProducer {
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
       const isPartialFailure = own.length > 1 && perRecordErrorCodes.has(code);
-      const named: RecordErrorMessages = error instanceof BatchRejectedError ? error.named : new Map();
+      const recordErrors: RecordErrorMessages = error instanceof BatchRejectedError ? error.recordErrors : new Map();
       const message = errorMessage(error);
-      const others = isPartialFailure ? own.filter((_, at) => !named.has(at)) : [];
+      const others = isPartialFailure ? own.filter((_, at) => !recordErrors.has(at)) : [];
       for (const [at, { index }] of own.entries()) {
-        if (!isPartialFailure || named.has(at)) results[index] = { partition, code, message: named.get(at) ?? message };
+        if (!isPartialFailure || recordErrors.has(at))
+          results[index] = { partition, code, message: recordErrors.get(at) ?? message };
       }
       // If the broker did not identify the bad records, retry each half of the batch separately.
       const half = others.length < own.length ? others.length : others.length >> 1;
@@ -182,8 +183,8 @@ export class MessageProducer {
       const { topicId, options } = topicIdAndSendOptions(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
       const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
-      if (attempt.kind === 'answered' && attempt.answer === null) return null;
-      const result = attempt.kind === 'answered' ? attempt.answer?.responses[0]?.partitionResponses[0] : undefined;
+      if (attempt.kind === 'completed' && attempt.response === null) return null;
+      const result = attempt.kind === 'completed' ? attempt.response?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
         identity?.wrote(log, list.length);
         return result.baseOffset;
@@ -209,11 +210,11 @@ export class MessageProducer {
           this.#autoCompression = 'none';
           return baseOffset;
         }
-        const named = (result?.recordErrors ?? []).map(
+        const recordErrors = (result?.recordErrors ?? []).map(
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
         );
         const where = { topic, partition, bytes: records.length };
-        throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(named));
+        throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(recordErrors));
       }
       await pause(clock, retryMs);
       // The metadata refresh fails if no broker is reachable. If the batch may have been written, ignore that failure
@@ -233,11 +234,11 @@ export class MessageProducer {
     const body = new SendTrackingBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
-        return { kind: 'answered', answer: await this.#client.send(leader, produceApi, body.write, options) };
+        return { kind: 'completed', response: await this.#client.send(leader, produceApi, body.write, options) };
       }
       const isSent = await this.#client.post(leader, produceApi, request);
       return isSent
-        ? { kind: 'answered', answer: null }
+        ? { kind: 'completed', response: null }
         : { kind: 'unsent', reason: 'the connection to its leader closed' };
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
@@ -289,10 +290,10 @@ function notSentError(
 }
 
 class BatchRejectedError extends ClusterError {
-  readonly named: RecordErrorMessages;
-  constructor({ code, message, advice }: ClusterError, named: RecordErrorMessages) {
+  readonly recordErrors: RecordErrorMessages;
+  constructor({ code, message, advice }: ClusterError, recordErrors: RecordErrorMessages) {
     super(code, message, advice);
-    this.named = named;
+    this.recordErrors = recordErrors;
   }
 }
 

@@ -20,8 +20,8 @@ const matchRequest = {
 const verdicts = new Map([[0, { endOffset: 1, outcomes: new Map([[0, { verdict: 'yes', failure: null }]]) }]]);
 
 test.each([
-  ['from the sources', null],
-  ['whose program for it does not start', '/nowhere/judge.cjs'],
+  ['that runs from source', null],
+  ['whose worker script does not start', '/nowhere/judge.cjs'],
 ])('matching falls back to the main thread in an installation %s', async (_, script) => {
   const matcher = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await matcher.match(matchRequest)).toMatchObject({ verdicts });

@@ -45,11 +45,11 @@ export class RecordMatcher {
    * Matches the records in the given batches, in offset order, until the time budget runs out. At least one record is
    * examined, unless its schema must be looked up first. Throws ClusterError if a single record takes too long.
    */
-  async match(request: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
+  async match(request: Omit<MatchRequest, 'id' | 'budgetMs'>): Promise<MatchResult> {
     const id = ++this.#lastRequestId;
     const nowMs = (): number => this.#clock.monotonicMs();
     const matchOnMainThread = (): Promise<MatchResult> =>
-      matchRecords({ ...request, id, turnMs: mainThreadBudgetMs }, nowMs);
+      matchRecords({ ...request, id, budgetMs: mainThreadBudgetMs }, nowMs);
     if (this.#script === null) return matchOnMainThread();
     this.#idle?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
@@ -59,7 +59,7 @@ export class RecordMatcher {
     try {
       return await new Promise<MatchResult>((resolve, reject) => {
         this.#waiting.set(id, { resolve, reject });
-        thread.postMessage({ ...request, id, turnMs: workerBudgetMs } satisfies MatchRequest);
+        thread.postMessage({ ...request, id, budgetMs: workerBudgetMs } satisfies MatchRequest);
       });
     } catch (error) {
       if (this.#script !== null) throw error;

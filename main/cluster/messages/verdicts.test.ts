@@ -19,7 +19,7 @@ const matchRequest: MatchRequest = {
   decoders: undefined,
   schemas: noRegistrySchemaTable(),
   wantedMax: 100,
-  turnMs: 50,
+  budgetMs: 50,
   pieces: [
     { partition: 0, fromOffset: 11, records },
     { partition: 1, fromOffset: 10, records },

@@ -23,7 +23,7 @@ export type MatchRequest = MatchQuery & {
   readonly pieces: readonly PartitionBatches[];
   /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;
-  readonly turnMs: number;
+  readonly budgetMs: number;
 };
 
 type PartitionVerdicts = {
@@ -53,11 +53,11 @@ export type MatchResponse = { readonly id: number; readonly result: MatchResult 
 
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
-  const { topic, decoders, schemas, pieces, wantedMax, turnMs } = request;
+  const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
   await prepareCompression();
   const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
-  const endMs = nowMs() + turnMs;
+  const endMs = nowMs() + budgetMs;
   const verdicts = new Map<number, PartitionVerdicts>();
   let examined = 0;
   for (const piece of pieces) {

@@ -400,7 +400,7 @@ export class ClusterDirectory {
     const [issue] = parsed.issues;
     throw new ClusterError(
       'DIRECTORY_DAMAGED',
-      `${this.file(name)} is damaged: ${v.getDotPath(issue) ?? 'the whole'}: ${issue.message}`,
+      `${this.file(name)} is damaged: ${v.getDotPath(issue) ?? 'top level'}: ${issue.message}`,
       'restore it, or delete it: only its own contents are lost',
     );
   }

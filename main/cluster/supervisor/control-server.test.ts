@@ -99,7 +99,11 @@ test('a client without the token is disconnected if it is silent or sends too mu
 });
 
 test.each([
-  ['of protocol 1', [{ ok: false, code: 'REFUSED', message: 'wrong control token' }], 'started by an older version'],
+  [
+    'that uses protocol 1',
+    [{ ok: false, code: 'REFUSED', message: 'wrong control token' }],
+    'started by an older version',
+  ],
   ['that never replies', [], 'did not respond: no reply within 15 s'],
 ])('connecting to a supervisor %s fails with an error that explains why', async (_name, replies, message) => {
   const { runtime, connect } = await served();

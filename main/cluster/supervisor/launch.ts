@@ -222,7 +222,7 @@ function decideLogDirs(wanted: number | undefined, stored: Topology | null): num
     throw new ClusterError(
       'TOPOLOGY_DIFFERS',
       `brokers of this cluster have ${storedCount} log directories each, not ${count}`,
-      'leave out --log-dirs to resume it, or give more',
+      'omit --log-dirs to resume it, or specify a larger number',
     );
   }
   return count;

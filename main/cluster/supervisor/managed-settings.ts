@@ -6,12 +6,12 @@ import { ClusterError } from '../cluster-error.ts';
 export const managedSettings: Readonly<Record<string, string>> = {
   'process.roles': 'every broker is a controller, too',
   'node.id': 'brokers are numbered from 1',
-  'controller.quorum.voters': 'it follows from the ports',
-  listeners: 'it follows from the first port',
-  'advertised.listeners': 'it follows from the first port, and --advertise HOST adds a listener for other machines',
+  'controller.quorum.voters': 'it is derived from the ports',
+  listeners: 'it is derived from the first port',
+  'advertised.listeners': 'it is derived from the first port, and --advertise HOST adds a listener for other machines',
   'controller.listener.names': 'it is always CONTROLLER',
-  'inter.broker.listener.name': 'it follows from the security between brokers',
-  'listener.security.protocol.map': 'it follows from the listeners',
+  'inter.broker.listener.name': 'it is derived from the security between brokers',
+  'listener.security.protocol.map': 'it is derived from the listeners',
   'log.dir': 'it is the cluster’s own directory',
   'log.dirs': 'it is the cluster’s own directory',
 };

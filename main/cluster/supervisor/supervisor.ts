@@ -431,7 +431,7 @@ export class Supervisor implements ClusterControl {
         ? { privateSockets: { directory: socketDirectory, ports: [place.port, place.controllerPort] } }
         : {}),
       neighbours: otherBrokerPorts(topology, place.id),
-      faults: this.#faults.of(place.id),
+      faults: this.#faults.faultsFor(place.id),
     };
     broker.start(directory.writeBrokerConfig(place.id, config), cause);
   }
@@ -441,7 +441,7 @@ export class Supervisor implements ClusterControl {
       case 'faultsApplied':
         return this.#faults.confirmed(brokerId, report.number);
       case 'message-held':
-        return this.#faults.held(report);
+        return this.#faults.onMessageHeld(report);
       case 'message-given-up':
         return this.#faults.givenUp(report.faultId);
       case 'requests-failed':

@@ -137,7 +137,7 @@ export class ClusterViewState {
   }
 
   get #hasUnreachableLeader(): boolean {
-    const silent = [...this.#brokers.values()].filter(({ isSilent }) => isSilent);
+    const silent = [...this.#brokers.values()].filter(({ isUnreachable }) => isUnreachable);
     return silent.some(({ facts }) => (this.#counts.get(facts.id)?.leaders ?? 0) > 0);
   }
 

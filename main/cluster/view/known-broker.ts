@@ -52,7 +52,7 @@ export class KnownBroker {
   }
 
   /** Whether this is an external broker that does not respond. It may be dead, frozen or busy. */
-  get isSilent(): boolean {
+  get isUnreachable(): boolean {
     return this.#status.process === 'unreachable';
   }
 
@@ -101,7 +101,7 @@ export class KnownBroker {
   }
 
   view(isController: boolean, counts: ReplicaCounts | undefined): BrokerView {
-    const idle = this.isSilent ? null : 0;
+    const idle = this.isUnreachable ? null : 0;
     const rate = (name: string) => (this.isWorking ? this.#rates.perSecond(name) : idle);
     const cpuMs = rate('cpuMs');
     return {

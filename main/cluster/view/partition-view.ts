@@ -86,7 +86,7 @@ export function advanceStalledLeaderOffsets({ key, topic, report }: KnownPartiti
  * leader is an unreachable external broker.
  */
 function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number | null {
-  if (leader?.isSilent === true) return null;
+  if (leader?.isUnreachable === true) return null;
   return leader?.isWorking === true ? rate.perSecond('messages') : 0;
 }
 

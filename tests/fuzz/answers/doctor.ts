@@ -52,7 +52,7 @@ async function run(random: Random): Promise<number> {
         runtime: { clock, random: dice, network: createResponseCorruptingNetwork(network, corrupter) },
         settings: { ...settings, credentials, protocol: credentials === null ? 'PLAINTEXT' : 'SASL_PLAINTEXT' },
         timeoutMs: 1000,
-        surroundings: { resolve: () => Promise.resolve(['127.0.0.1']), speaksTls: () => Promise.resolve(false) },
+        lookups: { resolve: () => Promise.resolve(['127.0.0.1']), acceptsTls: () => Promise.resolve(false) },
       });
       const { steps } = await cluster.world.settle(report, 600_000).catch((error: unknown) => {
         throw new FuzzFinding(`no report: ${String(error)}\nafter ${corrupter.last.join('\n')}`, { cause: error });
