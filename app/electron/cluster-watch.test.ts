@@ -27,6 +27,13 @@ test('updates the status from cluster deltas', () => {
   expect(cluster.status()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });
 
+test('stops counting a broker that was removed from the cluster', () => {
+  const cluster = watch();
+  cluster.apply({ number: 1, brokers: [broker(3, 'running')] });
+  cluster.apply({ number: 2, removedBrokers: [3] });
+  expect(formatClusterStatus(cluster.status())).toBe('ready, 2 of 2 brokers up');
+});
+
 test('raises an alert for a broker that exits unexpectedly, but not for one that the user killed', () => {
   expect(alertsForEvent(died(false))).toEqual([
     { title: 'Broker 2 died', body: 'Its process was terminated by SIGSEGV.', hash: '#/events' },

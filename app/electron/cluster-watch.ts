@@ -35,6 +35,7 @@ export class ClusterStatusTracker {
     this.#state = delta.cluster?.state ?? this.#state;
     this.#bootstrap = delta.cluster?.bootstrap ?? this.#bootstrap;
     for (const { id, process } of delta.brokers ?? []) this.#brokerUp.set(id, process === 'running');
+    for (const id of delta.removedBrokers ?? []) this.#brokerUp.delete(id);
   }
 }
 
