@@ -1,4 +1,6 @@
 // The MCP tools for assistants. Results are JSON. Record contents are untrusted and are labelled as data.
+//
+// Input schemas are strict. If a misspelled argument were ignored, the tool would answer a different question.
 
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -106,7 +108,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     'describe_cluster',
     {
       description: 'Brokers, controller, and partitions that have no leader or too few replicas.',
-      inputSchema: onCluster,
+      inputSchema: z.strictObject(onCluster),
       annotations: reads,
     },
     async ({ cluster: on }) => {
@@ -138,7 +140,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     'list_topics',
     {
       description: `Topics with their partitions and replicas, at most ${topicsMax}.`,
-      inputSchema: { ...onCluster, contains: z.string().optional().describe('part of the name') },
+      inputSchema: z.strictObject({ ...onCluster, contains: z.string().optional().describe('part of the name') }),
       annotations: reads,
     },
     async ({ cluster: on, contains = '' }) => {
@@ -154,7 +156,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     'list_groups',
     {
       description: 'Consumer groups with their state, members, lag and status.',
-      inputSchema: onCluster,
+      inputSchema: z.strictObject(onCluster),
       annotations: reads,
     },
     async ({ cluster: on }) => {
@@ -178,7 +180,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     'explain_lag',
     {
       description: `Why a consumer group is behind: polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
-      inputSchema: { ...onCluster, group: z.string() },
+      inputSchema: z.strictObject({ ...onCluster, group: z.string() }),
       annotations: reads,
     },
     async ({ cluster: on, group }) => {
@@ -206,11 +208,11 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
     'describe_topic',
     {
       description: 'The settings of a topic, and the leader, replicas and offsets of each partition.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         ...onCluster,
         topic: z.string(),
         allSettings: z.boolean().default(false).describe('includes defaults'),
-      },
+      }),
       annotations: reads,
     },
     async ({ cluster: on, topic, allSettings }) => {
@@ -222,7 +224,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
     'describe_group',
     {
       description: 'The members of a group with their assignments, and its offsets and lag per partition.',
-      inputSchema: { ...onCluster, group: z.string() },
+      inputSchema: z.strictObject({ ...onCluster, group: z.string() }),
       annotations: reads,
     },
     async ({ cluster: on, group }) => {
@@ -235,7 +237,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
     {
       description:
         'The newest records of a topic, or the first ones from an offset or a time, or that match an expression like value.amount > 100.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         ...onCluster,
         topic: z.string(),
         partition: z.number().int().min(0).optional().describe('default: all partitions'),
@@ -247,7 +249,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
           .string()
           .optional()
           .describe('of dates in the expression, such as UTC; default: that of this machine'),
-      },
+      }),
       annotations: reads,
     },
     async ({ cluster: on, ...query }) => {
@@ -263,13 +265,13 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
     {
       description:
         'The risks of the cluster with their fixes, what could not be checked, and which brokers and racks are safe to restart. With `without`, the partitions and groups that would stop instead. Takes up to 10 s.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         ...onCluster,
         without: z
           .array(z.string())
           .default([])
           .describe('brokers or racks assumed to be down, like broker:2 or rack:a'),
-      },
+      }),
       annotations: reads,
     },
     async ({ cluster: on, without }) => {
@@ -292,7 +294,7 @@ function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
     'run_drill',
     {
       description: 'Rehearses a failure on a temporary local cluster and returns the verdict. Takes 10 to 60 s.',
-      inputSchema: { name: z.string(), seed: z.number().int().min(0).default(1) },
+      inputSchema: z.strictObject({ name: z.string(), seed: z.number().int().min(0).default(1) }),
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
     async ({ name, seed }) => {
@@ -318,7 +320,7 @@ function addWriteTools(server: McpServer, options: McpServerOptions): void {
     {
       description:
         'Writes one record to a topic. If the registry has a schema for its key or value, give that part as JSON: it is checked and encoded.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         ...onCluster,
         topic: z.string(),
         key: z.string().nullable().default(null),
@@ -326,7 +328,7 @@ function addWriteTools(server: McpServer, options: McpServerOptions): void {
         message: z.string().nullable().default(null).describe('the Protobuf message type, if it is not the first'),
         withoutSchema: z.boolean().default(false).describe('sends plain text even if the topic has a schema'),
         allowInternal: z.boolean().default(false).describe('required for an internal topic, such as _schemas'),
-      },
+      }),
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
     async ({ cluster: on, allowInternal, ...record }) => {

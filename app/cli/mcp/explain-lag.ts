@@ -42,10 +42,10 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
     };
   });
   const { groupId: group, state, totalLag } = now;
-  return { group, state, totalLag, why: causesOf(now, partitions), partitions };
+  return { group, state, totalLag, why: causesOf(now, partitions, before !== null), partitions };
 }
 
-function causesOf(group: GroupView, partitions: LagReport['partitions']): readonly string[] {
+function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBothPolls: boolean): readonly string[] {
   const { state, members, totalLag } = group;
   if (totalLag === null) {
     const hasOffsets = group.partitions.some((each) => groupReadOffset(each) !== null);
@@ -85,13 +85,15 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
       `${hottest.partition} accounts for ${hottest.lag ?? 0} of the total lag of ${totalLag}: check its keys and its member.`,
     );
   }
-  return causes.length === 0 ? [paceOf(behind)] : causes;
+  if (causes.length > 0) return causes;
+  return [isInBothPolls ? paceOf(behind) : 'Unknown: the group appeared in only one of the two polls.'];
 }
 
 /** Describes whether a group that shows no problem is keeping pace or catching up. */
 function paceOf(behind: LagReport['partitions']): string {
-  if (behind.some((each) => each.committedPerSecond === null || each.writtenPerSecond === null)) {
-    return 'Unknown: the group appeared in only one of the two polls.';
+  const unmeasured = behind.filter((each) => each.committedPerSecond === null || each.writtenPerSecond === null);
+  if (unmeasured.length > 0) {
+    return `Unknown: the first poll had no offsets for ${unmeasured.map(({ partition }) => partition).join(', ')}.`;
   }
   return behind.some(({ committedPerSecond, writtenPerSecond }) => committedPerSecond === writtenPerSecond)
     ? 'The group keeps pace: it commits as fast as records are written.'

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { connectInProcess } from '../in-process.ts';
@@ -49,6 +49,14 @@ test('reports that a search which timed out is incomplete', async () => {
   let timeMs = 0;
   const found = await findRecords(topicOf(1e9), { ...search, count: 99 }, 10, () => (timeMs += 5000));
   expect(found.atEnd).toBe(false);
+});
+
+test('marks a read without a filter as unfinished when it times out', async () => {
+  let timeMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (timeMs += 20_000));
+  onTestFinished(() => clock.mockRestore());
+  const result = await readMessages(topicOf(1e9), { ...search, expression: '', time: '15m' });
+  expect(result).toMatchObject({ atEnd: false, unfinished: expect.stringContaining('took too long') as string });
 });
 
 test('reports deleted offset ranges and quota throttling', async () => {

@@ -21,7 +21,7 @@ const topics = z.union([z.string(), words]).optional();
 const pairs = z.record(z.string(), z.string()).optional();
 const port = z.number().int().min(1).max(65_535).optional();
 
-const inputSchema = {
+const inputSchema = z.strictObject({
   command: words.describe('{bootstrap}, {registry}, {port} (a free port) and {instance} are replaced in all commands'),
   in: topics.describe('the topics that the program reads'),
   out: topics.describe('the topics that it writes'),
@@ -44,7 +44,7 @@ const inputSchema = {
   ready: text('no records are written until the program has printed this text'),
   only: text('tries only the moments whose name has these words'),
   seconds: z.number().int().min(10).max(600).default(120),
-};
+});
 
 export function addProbeTool(server: McpServer, log: (line: string) => void): void {
   server.registerTool(
