@@ -21,6 +21,8 @@ type Change = {
   readonly value: OffsetAndMetadata | null;
   readonly before: OffsetAndMetadata | null;
   readonly beforeOffset: number;
+  /** The pending offsets that a tombstone removed, by producer id. Reverting the tombstone restores them. */
+  readonly removedPending: ReadonlyMap<number, PendingOffset> | null;
 };
 
 type Topics = Map<string, Map<number, Entry>>;
@@ -72,21 +74,31 @@ export class OffsetStore {
     return count;
   }
 
-  /** Sets an offset, or removes it if `value` is null. */
-  set(groupId: string, topic: string, partition: number, value: OffsetAndMetadata | null, offset: number): void {
+  /**
+   * Sets an offset, or removes it if `value` is null. `recordOffset` is the log offset of its record. The change is
+   * committed when the high watermark passes `offset`, which for a transactional record is the offset of its marker.
+   */
+  set(
+    groupId: string,
+    topic: string,
+    partition: number,
+    value: OffsetAndMetadata | null,
+    recordOffset: number,
+    offset = recordOffset,
+  ): void {
     const entry = this.#entry(groupId, topic, partition);
+    const removedPending = value === null ? this.#removePending(groupId, topic, partition) : null;
     if (this.isTracking) {
-      const before = { before: entry.newest, beforeOffset: entry.newestOffset };
+      const before = { before: entry.newest, beforeOffset: entry.newestOffset, removedPending };
       assert(offset >= (this.#changes.at(-1)?.offset ?? 0), `offsets of ${groupId} change out of order at ${offset}`);
       this.#changes.push({ offset, groupId, topic, partition, entry, value, ...before });
     }
     entry.newest = value;
-    entry.newestOffset = offset;
+    entry.newestOffset = recordOffset;
     if (!this.isTracking) {
       entry.committed = value;
       this.#dropIfEmpty(groupId, topic, partition, entry);
     }
-    if (value === null) this.#forgetPending(groupId, topic, partition);
   }
 
   /**
@@ -113,6 +125,9 @@ export class OffsetStore {
       change.entry.newest = change.before;
       change.entry.newestOffset = change.beforeOffset;
       const { groupId, topic, partition, entry } = change;
+      for (const [producerId, pending] of change.removedPending ?? []) {
+        this.setPending(producerId, groupId, topic, partition, pending);
+      }
       change = this.#changes.at(-1);
       // An earlier uncommitted change may still refer to this entry, so drop an empty entry only when no changes
       // remain.
@@ -163,14 +178,22 @@ export class OffsetStore {
         for (const [partition, { value, offset }] of partitions) {
           const entry = this.#groups.get(groupId)?.get(topic)?.get(partition);
           if (entry !== undefined && entry.newest !== null && entry.newestOffset > offset) continue;
-          this.set(groupId, topic, partition, value, this.isTracking ? markerOffset : offset);
+          this.set(groupId, topic, partition, value, offset, markerOffset);
         }
       }
     }
   }
 
-  #forgetPending(groupId: string, topic: string, partition: number): void {
-    for (const groups of this.#pending.values()) groups.get(groupId)?.get(topic)?.delete(partition);
+  /** Removes a partition's offsets from all open transactions, and returns them by producer id. */
+  #removePending(groupId: string, topic: string, partition: number): ReadonlyMap<number, PendingOffset> {
+    const removed = new Map<number, PendingOffset>();
+    for (const [producerId, groups] of this.#pending) {
+      const partitions = groups.get(groupId)?.get(topic);
+      const pending = partitions?.get(partition);
+      if (pending !== undefined) removed.set(producerId, pending);
+      partitions?.delete(partition);
+    }
+    return removed;
   }
 
   #entry(groupId: string, topic: string, partition: number): Entry {
