@@ -223,7 +223,7 @@ export class StreamsHeartbeatHandler {
     const holders = group.taskHoldersForMember(after.memberId);
     const input = { member: after, targetEpoch: target.epoch, target: target.tasks, holders, reported };
     const member = reconcileTasks(input);
-    if (member === after) return after;
+    if (isSameProgress(member, after)) return after;
     records.push(streamsAssignmentRecord(groupId, member));
     if (member.state === 'unrevoked') this.#membership.awaitRevocation(groupId, member);
     else this.#membership.endRevocation(groupId, member.memberId);
@@ -261,6 +261,17 @@ export class StreamsHeartbeatHandler {
       ],
     };
   }
+}
+
+function isSameProgress(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
+  return (
+    a === b ||
+    (a.memberEpoch === b.memberEpoch &&
+      a.previousMemberEpoch === b.previousMemberEpoch &&
+      a.state === b.state &&
+      areTasksWithEpochsEqual(a.assigned, b.assigned) &&
+      areTasksWithEpochsEqual(a.pendingRevocation, b.pendingRevocation))
+  );
 }
 
 function responseTasks({ active, standby, warmup }: TasksWithEpochs) {

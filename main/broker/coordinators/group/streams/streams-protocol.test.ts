@@ -143,6 +143,23 @@ describe('a joining member', () => {
     expect(await stateOf(harness)).toBe('Stable');
   });
 
+  it('writes no records while it waits for the previous owner of its tasks', async () => {
+    const harness = await withWords(4);
+    const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
+    await a.join();
+    await b.join();
+    // The first heartbeat is recorded, because it changes the member's previous epoch.
+    await b.beat();
+    const recordCount = harness.log.records().length;
+    await b.beat();
+    expect(harness.log.records()).toHaveLength(recordCount);
+  });
+
+  it("is rejected if its id is blank by Java's rule, which includes control characters", async () => {
+    const harness = await withWords(4);
+    expect(await new Member(harness, '\u0001').join()).toMatchObject({ errorMessage: "MemberId can't be empty." });
+  });
+
   it('gets ASSIGNMENT_DELAYED during the initial rebalance delay of an empty group', async () => {
     const harness = await withWords(4, { 'group.streams.initial.rebalance.delay.ms': '3000' });
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];

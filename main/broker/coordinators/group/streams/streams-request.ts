@@ -2,6 +2,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { StreamsGroupHeartbeatRequest } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
+import { isBlank } from '../heartbeat-validation.ts';
 
 export type StreamsRequestError = { readonly errorCode: number; readonly errorMessage: string };
 
@@ -34,9 +35,9 @@ function unsupported(request: StreamsGroupHeartbeatRequest): string | null {
 }
 
 function identityError({ memberId, groupId, rackId }: StreamsGroupHeartbeatRequest): string | null {
-  if (memberId.trim() === '') return "MemberId can't be empty.";
-  if (groupId.trim() === '') return "GroupId can't be empty.";
-  return rackId !== null && rackId.trim() === '' ? "RackId can't be empty." : null;
+  if (isBlank(memberId)) return "MemberId can't be empty.";
+  if (isBlank(groupId)) return "GroupId can't be empty.";
+  return rackId !== null && isBlank(rackId) ? "RackId can't be empty." : null;
 }
 
 function epochError(request: StreamsGroupHeartbeatRequest): string | null {
