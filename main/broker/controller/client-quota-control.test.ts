@@ -30,6 +30,11 @@ test('rejects setting an unknown key but allows removing it', () => {
   expect(alter({ key: 'speed', value: 0, remove: true })).toEqual([0, null, 0]);
 });
 
+test.each(['constructor', 'toString', '__proto__'])('rejects the key %s like any other unknown key', (key) => {
+  const refused = [ErrorCode.INVALID_REQUEST, `Invalid configuration key ${key}`, 0];
+  expect(alter({ key, value: 1, remove: false })).toEqual(refused);
+});
+
 test('rejects an entity that lists the same type twice', () => {
   const refused = [ErrorCode.INVALID_REQUEST, 'Invalid client quota entity, duplicate entity entry user', 0];
   expect(alter({ key: 'producer_byte_rate', value: 1, remove: false }, [...alice, ...alice])).toEqual(refused);

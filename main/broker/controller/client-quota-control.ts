@@ -59,7 +59,7 @@ function changes({ entity, ops }: Entry, before: ReadonlyMap<string, number>): M
   return ops.flatMap(({ key, value, remove }): MetadataRecord[] => {
     // Removing a key that is not set is a no-op, even if the key is unknown.
     if (remove) return before.has(key) ? [quotaRecord(entity, key, 0, true)] : [];
-    const type = types[key];
+    const type = Object.hasOwn(types, key) ? types[key] : undefined;
     if (type === undefined) throw invalid(`Invalid configuration key ${key}`);
     checkValue(key, type, value);
     return before.get(key) === value ? [] : [quotaRecord(entity, key, value, false)];

@@ -175,7 +175,7 @@ function validateTopic(view: ControllerView, topic: string, values: ReadonlyMap<
     );
   }
   if (
-    values.get('remote.storage.enable')?.toLowerCase() === 'true' &&
+    values.get('remote.storage.enable')?.trim().toLowerCase() === 'true' &&
     !view.settings.boolean('remote.log.storage.system.enable')
   ) {
     throw invalidConfig(

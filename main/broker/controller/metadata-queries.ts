@@ -60,5 +60,5 @@ export function effectiveMinInSyncReplicas(view: ControllerView, topic: TopicIma
 }
 
 export function isUncleanElectionEnabled(view: ControllerView, topic: string): boolean {
-  return topicSetting(view, topic, 'unclean.leader.election.enable').toLowerCase() === 'true';
+  return topicSetting(view, topic, 'unclean.leader.election.enable').trim().toLowerCase() === 'true';
 }

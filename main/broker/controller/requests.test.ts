@@ -215,6 +215,15 @@ describe('CreatePartitions and DeleteTopics', () => {
     expect([...(cluster.image.topics.byName.get('a')?.partitions.keys() ?? [])]).toEqual([0, 1, 2, 3, 4]);
   });
 
+  it('counts the new partitions of all topics in a request against broker memory', () => {
+    const cluster = new Cluster();
+    cluster.replicasMax = 10;
+    for (const name of ['a', 'b']) cluster.create({ name, numPartitions: 1 });
+    const topics = ['a', 'b'].map((name) => ({ name, count: 8, assignments: null }));
+    const { results } = cluster.run((view) => createPartitions(view, { topics, timeoutMs: 1, validateOnly: false }));
+    expect(results.map(({ errorCode }) => errorCode)).toEqual([ErrorCode.NONE, ErrorCode.POLICY_VIOLATION]);
+  });
+
   it('deletes a topic by id, and reports unknown and unspecified topics', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a' });

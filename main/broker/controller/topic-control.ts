@@ -403,12 +403,15 @@ export function createPartitions(
   const repeated = duplicates(request.topics.map((topic) => topic.name));
   const names = new Set<string>();
   const results: { name: string; errorCode: number; errorMessage: string | null }[] = [];
+  let replicas = 0;
   for (const topic of request.topics) {
     if (names.has(topic.name)) continue;
     names.add(topic.name);
     const error = captureItemError(() => {
       if (repeated.has(topic.name)) throw new ApiError(ErrorCode.INVALID_REQUEST, 'Duplicate topic name.');
-      records.push(...addedPartitions(view, topic));
+      const added = addedPartitions(view, topic, replicas);
+      replicas += countNewReplicas(added);
+      records.push(...added);
     });
     results.push({ name: topic.name, ...error });
   }
@@ -416,7 +419,12 @@ export function createPartitions(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, results } };
 }
 
-function addedPartitions(view: ControllerView, request: CreatePartitionsRequest['topics'][number]): MetadataRecord[] {
+/** `earlierReplicas` is the number of replicas that the same request has already added to other topics. */
+function addedPartitions(
+  view: ControllerView,
+  request: CreatePartitionsRequest['topics'][number],
+  earlierReplicas: number,
+): MetadataRecord[] {
   const topic = view.image.topics.byName.get(request.name);
   if (topic === undefined) throw new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
   const present = topic.partitions.size;
@@ -440,7 +448,7 @@ function addedPartitions(view: ControllerView, request: CreatePartitionsRequest[
   refuseTooManyPartitions(additional);
   view.useMutations?.(additional);
   const factor = topic.partitions.get(0)?.replicas.length ?? 1;
-  checkReplicaMemoryLimit(view, additional * factor);
+  checkReplicaMemoryLimit(view, earlierReplicas + additional * factor);
   const partitions =
     assignments === null
       ? autoPlacePartitions(view, additional, factor)

@@ -57,6 +57,8 @@ export function resolveShareGroupSettings(
   groupId: string,
 ): ShareGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
+  // Validation ignores surrounding whitespace and the case of booleans, but values are stored as they were sent.
+  const text = (name: string): string | undefined => own.get(name)?.trim();
   const within = createGroupSettingReader(image, groupId, 'share');
   return {
     sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
@@ -65,8 +67,8 @@ export function resolveShareGroupSettings(
     recordLockDurationMs: within('record.lock.duration.ms', config.recordLockDurationMs),
     deliveryCountLimit: within('delivery.count.limit', config.deliveryCountLimit),
     partitionMaxRecordLocks: within('partition.max.record.locks', config.partitionMaxRecordLocks),
-    isRenewAllowed: own.get('share.renew.acknowledge.enable') !== 'false',
-    isReadCommitted: own.get('share.isolation.level') === 'read_committed',
-    autoOffsetReset: own.get('share.auto.offset.reset') ?? 'latest',
+    isRenewAllowed: text('share.renew.acknowledge.enable')?.toLowerCase() !== 'false',
+    isReadCommitted: text('share.isolation.level') === 'read_committed',
+    autoOffsetReset: text('share.auto.offset.reset') ?? 'latest',
   };
 }

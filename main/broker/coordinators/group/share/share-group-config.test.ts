@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import type { MetadataRecord } from '../../../../wire/protocol/messages/metadata-records.ts';
+import { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
+import { MetadataDelta } from '../../../metadata/metadata-delta.ts';
+import { emptyMetadataImage } from '../../../metadata/metadata-image.ts';
+import { ConfigResourceType } from '../../../metadata/settings-image.ts';
+import { readShareGroupConfig, resolveShareGroupSettings } from './share-group-config.ts';
+
+it('reads group configs as leniently as they are validated: trimmed, and booleans in any case', () => {
+  const records = Object.entries({
+    'share.renew.acknowledge.enable': ' FALSE',
+    'share.isolation.level': 'read_committed ',
+    'share.auto.offset.reset': ' earliest',
+  }).map(([name, value]): MetadataRecord => ({
+    name: 'ConfigRecord',
+    version: 0,
+    value: { resourceType: ConfigResourceType.GROUP, resourceName: 'workers', name, value },
+  }));
+  const image = new MetadataDelta(emptyMetadataImage).replayAll(records).apply(emptyMetadataImage.provenance);
+  const config = readShareGroupConfig(new BrokerSettings({ 'node.id': '1' }));
+  expect(resolveShareGroupSettings(config, image, 'workers')).toMatchObject({
+    isRenewAllowed: false,
+    isReadCommitted: true,
+    autoOffsetReset: 'earliest',
+  });
+});
