@@ -17,6 +17,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation, ResourceType } from '../acl.ts';
 import {
+  appendToResponse,
   mapResponse,
   defineGuard,
   authorizationErrors,
@@ -78,10 +79,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
     // Only a denied share coordinator lookup carries an error message. It is empty for group and transaction keys.
     errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
-  return mapResponse(serve({ ...request, coordinatorKeys: allowed }), (response) => ({
-    ...response,
-    coordinators: [...(response.coordinators ?? []), ...failed],
-  }));
+  return appendToResponse(serve({ ...request, coordinatorKeys: allowed }), 'coordinators', failed);
 });
 
 const classicGuards: readonly GuardEntry[] = [
@@ -127,10 +125,8 @@ const classicGuards: readonly GuardEntry[] = [
       access.group(context, AclOperation.DELETE, groupId),
     );
     if (refused.length === 0) return serve(request);
-    return mapResponse(serve({ ...request, groupsNames: allowed }), (response) => ({
-      ...response,
-      results: [...(response.results ?? []), ...refused.map((groupId) => ({ groupId, errorCode }))],
-    }));
+    const failed = refused.map((groupId) => ({ groupId, errorCode }));
+    return appendToResponse(serve({ ...request, groupsNames: allowed }), 'results', failed);
   }),
 ];
 
@@ -144,7 +140,7 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
   );
 }
 
-const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
+export const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
 const consumerGuards: readonly GuardEntry[] = [
   defineGuard(consumerGroupHeartbeatApi, (access, context, request, serve) => {

@@ -67,6 +67,18 @@ export function mapResponse<Response>(
   return result === null ? null : change(result);
 }
 
+/** Appends the error entries for the refused items to the list `field` of the handler's response. */
+export function appendToResponse<Response, Field extends keyof Writable<Response>>(
+  result: HandlerResult<Response>,
+  field: Field,
+  failed: Extract<Writable<Response>[Field], readonly unknown[]>,
+): HandlerResult<Response> {
+  return mapResponse(result, (response) => {
+    const served = (response[field] ?? []) as readonly unknown[];
+    return { ...response, [field]: [...served, ...failed] };
+  });
+}
+
 /**
  * Splits a list into allowed and refused items, preserving their order. If no item is refused, `allowed` is the input
  * array itself.

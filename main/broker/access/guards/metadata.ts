@@ -16,6 +16,7 @@ import { ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation, clusterResourceName, ResourceType } from '../acl.ts';
 import {
+  appendToResponse,
   mapResponse,
   createClusterPermissionGuard,
   defineGuard,
@@ -106,14 +107,30 @@ function clusterOperations(access: AccessControl, context: GuardContext): number
   return access.operations(context, ResourceType.CLUSTER, clusterResourceName);
 }
 
-/**
- * Authorizes one resource of a DescribeConfigs or AlterConfigs request. Returns the error, or null if it is allowed.
- */
-export function authorizeConfigResource(
+type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
+
+/** Splits the resources of a DescribeConfigs or AlterConfigs request into allowed ones and error entries. */
+export function authorizeConfigs<Resource extends ConfigResource>(
   access: AccessControl,
   context: GuardContext,
   operation: AclOperation,
-  { resourceType, resourceName }: { readonly resourceType: number; readonly resourceName: string },
+  resources: readonly Resource[],
+) {
+  const allowed: Resource[] = [];
+  const failed: (ConfigResource & AuthorizationError)[] = [];
+  for (const resource of resources) {
+    const error = configAuthorizationError(access, context, operation, resource);
+    if (error === null) allowed.push(resource);
+    else failed.push({ ...error, resourceType: resource.resourceType, resourceName: resource.resourceName });
+  }
+  return { allowed, failed };
+}
+
+function configAuthorizationError(
+  access: AccessControl,
+  context: GuardContext,
+  operation: AclOperation,
+  { resourceType, resourceName }: ConfigResource,
 ): AuthorizationError | null {
   switch (resourceType) {
     case ConfigResourceType.TOPIC:
@@ -140,20 +157,10 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
     ),
   ),
   defineGuard(describeConfigsApi, (access, context, request, serve) => {
-    const refusalOf = (resource: (typeof request.resources)[number]): AuthorizationError | null =>
-      authorizeConfigResource(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
-    const { allowed, refused } = splitByAuthorization(request.resources, (resource) => refusalOf(resource) === null);
-    if (refused.length === 0) return serve(request);
-    const failed = refused.map((resource) => ({
-      ...(refusalOf(resource) ?? authorizationErrors.cluster),
-      resourceType: resource.resourceType,
-      resourceName: resource.resourceName,
-      configs: [],
-    }));
-    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
-      ...response,
-      results: [...(response.results ?? []), ...failed],
-    }));
+    const { allowed, failed } = authorizeConfigs(access, context, AclOperation.DESCRIBE_CONFIGS, request.resources);
+    if (failed.length === 0) return serve(request);
+    const results = failed.map((each) => ({ ...each, configs: [] }));
+    return appendToResponse(serve({ ...request, resources: allowed }), 'results', results);
   }),
   createClusterPermissionGuard(describeAclsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
     ...refusal,

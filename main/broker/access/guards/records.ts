@@ -16,7 +16,7 @@ import { RecordBatch, recordBatchOverheadBytes } from '../../../wire/records/rec
 import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
-  mapResponse,
+  appendToResponse,
   createClusterPermissionGuard,
   defineGuard,
   authorizationErrors,
@@ -55,7 +55,7 @@ export const recordGuards: readonly GuardEntry[] = [
         ? result.then(() => respondOrClose(request, failed))
         : respondOrClose(request, failed);
     }
-    return mapResponse(result, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
+    return appendToResponse(result, 'responses', failed);
   }),
   defineGuard(listOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
@@ -66,10 +66,7 @@ export const recordGuards: readonly GuardEntry[] = [
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, timestamp: -1, offset: -1 })),
     }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      topics: [...(response.topics ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'topics', failed);
   }),
   defineGuard(offsetForLeaderEpochApi, (access, context, request, serve) => {
     // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
@@ -82,10 +79,7 @@ export const recordGuards: readonly GuardEntry[] = [
       topic,
       partitions: partitions.map(({ partition }) => ({ partition, errorCode })),
     }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      topics: [...(response.topics ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'topics', failed);
   }),
   defineGuard(deleteRecordsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
@@ -96,10 +90,7 @@ export const recordGuards: readonly GuardEntry[] = [
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, lowWatermark: -1 })),
     }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      topics: [...(response.topics ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'topics', failed);
   }),
   defineGuard(describeProducersApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
@@ -110,10 +101,7 @@ export const recordGuards: readonly GuardEntry[] = [
       name,
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...authorizationErrors.topic })),
     }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      topics: [...(response.topics ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'topics', failed);
   }),
   // DescribeLogDirs has no top-level error code before version 3, so a denied older client sees only an empty result
   // list, as it does with Kafka.

@@ -19,8 +19,9 @@ import { writeShareGroupStateApi } from '../../../wire/protocol/messages/write-s
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { AclOperation } from '../acl.ts';
-import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import { authorizeGroupDescribe, describedTopicHidden, mayDescribeTopics, mayReadGroup } from './groups.ts';
 import {
+  appendToResponse,
   mapResponse,
   createClusterPermissionGuard,
   defineGuard,
@@ -49,8 +50,6 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
     (assignment?.topicPartitions ?? []).map(({ topicName }) => topicName ?? ''),
   );
 }
-
-const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
 /** Like Kafka, reject an unauthorized request from a share group member with an error code and no error message. */
 const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
@@ -122,10 +121,7 @@ const offsetGuards: readonly GuardEntry[] = [
       topicId: zeroUuid,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...authorizationErrors.topic })),
     }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      responses: [...(response.responses ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'responses', failed);
   }),
   defineGuard(deleteShareGroupOffsetsApi, (access, context, request, serve) => {
     if (!access.group(context, AclOperation.DELETE, request.groupId)) return authorizationErrors.group;
@@ -135,10 +131,7 @@ const offsetGuards: readonly GuardEntry[] = [
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ topicName }) => ({ topicName, topicId: zeroUuid, ...authorizationErrors.topic }));
     if (allowed.length === 0) return { responses: failed };
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      responses: [...(response.responses ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'responses', failed);
   }),
 ];
 

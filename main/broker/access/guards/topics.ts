@@ -10,15 +10,15 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
+  appendToResponse,
   mapResponse,
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
   type GuardEntry,
-  type AuthorizationError,
 } from './guard.ts';
-import { authorizeConfigResource } from './metadata.ts';
+import { authorizeConfigs } from './metadata.ts';
 
 const metadataTopic = '__cluster_metadata';
 const { errorCode } = authorizationErrors.topic;
@@ -75,10 +75,11 @@ export const topicGuards: readonly GuardEntry[] = [
         return { name: mayDescribe ? known : null, topicId, ...authorizationErrors.topic };
       }),
     ];
-    return mapResponse(serve({ ...request, topicNames: names.allowed, topics: topics.allowed }), (response) => ({
-      ...response,
-      responses: [...(response.responses ?? []), ...failed],
-    }));
+    return appendToResponse(
+      serve({ ...request, topicNames: names.allowed, topics: topics.allowed }),
+      'responses',
+      failed,
+    );
   }),
   defineGuard(createPartitionsApi, (access, context, request, serve) => {
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
@@ -88,46 +89,19 @@ export const topicGuards: readonly GuardEntry[] = [
     );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ name }) => ({ name, errorCode, errorMessage: null }));
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
-      ...response,
-      results: [...(response.results ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, topics: allowed }), 'results', failed);
   }),
   defineGuard(alterConfigsApi, (access, context, request, serve) => {
-    const { allowed, failed } = authorizeConfigChanges(access, context, request.resources);
+    const { allowed, failed } = authorizeConfigs(access, context, AclOperation.ALTER_CONFIGS, request.resources);
     if (failed.length === 0) return serve(request);
-    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
-      ...response,
-      responses: [...(response.responses ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, resources: allowed }), 'responses', failed);
   }),
   defineGuard(incrementalAlterConfigsApi, (access, context, request, serve) => {
-    const { allowed, failed } = authorizeConfigChanges(access, context, request.resources);
+    const { allowed, failed } = authorizeConfigs(access, context, AclOperation.ALTER_CONFIGS, request.resources);
     if (failed.length === 0) return serve(request);
-    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
-      ...response,
-      responses: [...(response.responses ?? []), ...failed],
-    }));
+    return appendToResponse(serve({ ...request, resources: allowed }), 'responses', failed);
   }),
 ];
-
-type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
-
-function authorizeConfigChanges<Resource extends ConfigResource>(
-  access: AccessControl,
-  context: GuardContext,
-  resources: readonly Resource[],
-) {
-  const refusalOf = (resource: Resource): AuthorizationError | null =>
-    authorizeConfigResource(access, context, AclOperation.ALTER_CONFIGS, resource);
-  const { allowed, refused } = splitByAuthorization(resources, (resource) => refusalOf(resource) === null);
-  const failed = refused.map((resource) => ({
-    ...(refusalOf(resource) ?? authorizationErrors.cluster),
-    resourceType: resource.resourceType,
-    resourceName: resource.resourceName,
-  }));
-  return { allowed, failed };
-}
 
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
