@@ -140,23 +140,17 @@ export function consumerGroupTombstones(
   hasSubscriptionMetadata: boolean,
 ): GroupCoordinatorRecord[] {
   const key = { groupId };
+  const each = (name: 'CurrentMemberAssignment' | 'TargetAssignmentMember' | 'MemberMetadata') =>
+    memberIds.map((memberId): GroupCoordinatorRecord => ({
+      name: `ConsumerGroup${name}`,
+      key: { groupId, memberId },
+      ...tombstone,
+    }));
   return [
-    ...memberIds.map((memberId): GroupCoordinatorRecord => ({
-      name: 'ConsumerGroupCurrentMemberAssignment',
-      key: { groupId, memberId },
-      ...tombstone,
-    })),
-    ...memberIds.map((memberId): GroupCoordinatorRecord => ({
-      name: 'ConsumerGroupTargetAssignmentMember',
-      key: { groupId, memberId },
-      ...tombstone,
-    })),
+    ...each('CurrentMemberAssignment'),
+    ...each('TargetAssignmentMember'),
     { name: 'ConsumerGroupTargetAssignmentMetadata', key, ...tombstone },
-    ...memberIds.map((memberId): GroupCoordinatorRecord => ({
-      name: 'ConsumerGroupMemberMetadata',
-      key: { groupId, memberId },
-      ...tombstone,
-    })),
+    ...each('MemberMetadata'),
     ...[...regexes].map((regex) => resolvedRegexTombstone(groupId, regex)),
     ...(hasSubscriptionMetadata ? [subscriptionMetadataTombstone(groupId)] : []),
     { name: 'ConsumerGroupMetadata', key, ...tombstone },

@@ -37,6 +37,7 @@ import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';
 import { type GroupCoordinatorResult, groupTombstone } from './group-records.ts';
 import {
+  metadataRefreshIntervalMs,
   membersAfterChanges,
   type TopicMetadataHashes,
   computeGroupSubscription,
@@ -48,9 +49,6 @@ import type { RegexSubscriptions } from './regex-subscriptions.ts';
 import { computeTargetAssignment, choosePreferredAssignor } from './target-assignment.ts';
 
 type Response = Writable<ConsumerGroupHeartbeatResponse>;
-
-/** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
-const metadataRefreshIntervalMs = 2_147_483_647;
 
 type Target = { readonly epoch: number; readonly partitions: PartitionsByTopicId };
 

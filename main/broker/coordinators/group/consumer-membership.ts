@@ -20,7 +20,7 @@ import {
   resolvedRegexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
-import { createMemberTimers } from './consumer-timers.ts';
+import { createMemberTimers, withRemovalRetry } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
@@ -31,9 +31,6 @@ import {
 } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
 import type { ReportedOwnedPartitions } from './reconciliation.ts';
-
-/** Delay before retrying a member removal that could not be written. */
-const fenceRetryMs = 500;
 
 export type MemberLookupRequest = {
   readonly memberId: string;
@@ -222,16 +219,8 @@ export class ConsumerMembership {
       const group = this.#context.groups.consumer(groupId);
       const member = group?.members.get(memberId);
       if (group === null || member === undefined) return noOpResult;
-      const decision = this.fence(group, [member], reason);
-      return {
-        ...decision,
-        onSettled: (errorCode) => {
-          decision.onSettled?.(errorCode);
-          // If the removal could not be written, retry it soon through the session timer. Otherwise the member would
-          // stay in the group forever.
-          if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
-        },
-      };
+      const removal = this.fence(group, [member], reason);
+      return withRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

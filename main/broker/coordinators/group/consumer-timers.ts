@@ -1,8 +1,12 @@
-// Per-member timers of consumer groups.
+// Per-member timers of consumer, share and streams groups.
 
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { KeyedTimers } from '../runtime/keyed-timers.ts';
+import type { GroupCoordinatorResult } from './group-records.ts';
 
 type TimerAction = () => void;
+
+const removalRetryMs = 500;
 
 export function createMemberTimers(timers: KeyedTimers) {
   // Separate the parts with NUL, which ids do not contain in practice, so that keys do not collide.
@@ -22,6 +26,23 @@ export function createMemberTimers(timers: KeyedTimers) {
     cancelSync: (groupId: string, memberId: string): void => timers.cancel(key('resync', groupId, memberId)),
     cancelAll: (groupId: string, memberId: string): void => {
       for (const kind of ['session', 'rebalance', 'rejoin', 'resync']) timers.cancel(key(kind, groupId, memberId));
+    },
+  };
+}
+
+/**
+ * Makes the removal of a timed-out member call `retry` if its records cannot be written. Without another attempt, the
+ * member would stay in the group forever.
+ */
+export function withRemovalRetry(
+  removal: GroupCoordinatorResult<null>,
+  retry: (delayMs: number) => void,
+): GroupCoordinatorResult<null> {
+  return {
+    ...removal,
+    onSettled: (errorCode) => {
+      removal.onSettled?.(errorCode);
+      if (errorCode !== ErrorCode.NONE) retry(removalRetryMs);
     },
   };
 }

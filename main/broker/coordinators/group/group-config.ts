@@ -2,8 +2,8 @@
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
-import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from './group-limits.ts';
 import { readShareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
 import { readStreamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
 import { resolveAssignorNames } from './target-assignment.ts';
@@ -20,15 +20,9 @@ export type GroupCoordinatorConfig = {
   readonly groupMaxSize: number;
   readonly groupMinSessionTimeoutMs: number;
   readonly groupMaxSessionTimeoutMs: number;
-  readonly groupConsumerSessionTimeoutMs: number;
-  readonly groupConsumerMinSessionTimeoutMs: number;
-  readonly groupConsumerMaxSessionTimeoutMs: number;
-  readonly groupConsumerHeartbeatIntervalMs: number;
-  readonly groupConsumerMinHeartbeatIntervalMs: number;
-  readonly groupConsumerMaxHeartbeatIntervalMs: number;
-  readonly groupConsumerAssignmentIntervalMs: number;
-  readonly groupConsumerMinAssignmentIntervalMs: number;
-  readonly groupConsumerMaxAssignmentIntervalMs: number;
+  readonly groupConsumerSessionTimeoutMs: BoundedSetting;
+  readonly groupConsumerHeartbeatIntervalMs: BoundedSetting;
+  readonly groupConsumerAssignmentIntervalMs: BoundedSetting;
   readonly groupConsumerRegexRefreshIntervalMs: number;
   readonly groupConsumerMaxSize: number;
   readonly groupConsumerAssignors: readonly string[];
@@ -50,6 +44,7 @@ const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 
 /** Reads the group coordinator's settings. Pass `image` to include dynamic config changes. */
 export function readGroupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
   const number = (name: string): number => settings.number(name, image);
+  const consumerSetting = createBoundedSettingReader((name) => number(`group.consumer.${name}`));
   return {
     offsetsTopicPartitions: number('offsets.topic.num.partitions'),
     offsetsTopicCompression: compressionTypes[number('offsets.topic.compression.codec')] ?? 'none',
@@ -62,15 +57,9 @@ export function readGroupCoordinatorConfig(settings: BrokerSettings, image?: Met
     groupMaxSize: number('group.max.size'),
     groupMinSessionTimeoutMs: number('group.min.session.timeout.ms'),
     groupMaxSessionTimeoutMs: number('group.max.session.timeout.ms'),
-    groupConsumerSessionTimeoutMs: number('group.consumer.session.timeout.ms'),
-    groupConsumerMinSessionTimeoutMs: number('group.consumer.min.session.timeout.ms'),
-    groupConsumerMaxSessionTimeoutMs: number('group.consumer.max.session.timeout.ms'),
-    groupConsumerHeartbeatIntervalMs: number('group.consumer.heartbeat.interval.ms'),
-    groupConsumerMinHeartbeatIntervalMs: number('group.consumer.min.heartbeat.interval.ms'),
-    groupConsumerMaxHeartbeatIntervalMs: number('group.consumer.max.heartbeat.interval.ms'),
-    groupConsumerAssignmentIntervalMs: number('group.consumer.assignment.interval.ms'),
-    groupConsumerMinAssignmentIntervalMs: number('group.consumer.min.assignment.interval.ms'),
-    groupConsumerMaxAssignmentIntervalMs: number('group.consumer.max.assignment.interval.ms'),
+    groupConsumerSessionTimeoutMs: consumerSetting('session.timeout.ms'),
+    groupConsumerHeartbeatIntervalMs: consumerSetting('heartbeat.interval.ms'),
+    groupConsumerAssignmentIntervalMs: consumerSetting('assignment.interval.ms'),
     groupConsumerRegexRefreshIntervalMs: number('group.consumer.regex.refresh.interval.ms'),
     groupConsumerMaxSize: number('group.consumer.max.size'),
     groupConsumerAssignors: resolveAssignorNames(settings.list('group.consumer.assignors', image)),
@@ -105,29 +94,10 @@ export function resolveConsumerGroupSettings(
   image: MetadataImage,
   groupId: string,
 ): ConsumerGroupSettings {
-  const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = (name: string, inherited: number, least: number, most: number): number => {
-    const value = own.get(name);
-    return value === undefined ? inherited : Math.min(Math.max(Number(value), least), most);
-  };
+  const within = createGroupSettingReader(image, groupId, 'consumer');
   return {
-    sessionTimeoutMs: within(
-      'consumer.session.timeout.ms',
-      config.groupConsumerSessionTimeoutMs,
-      config.groupConsumerMinSessionTimeoutMs,
-      config.groupConsumerMaxSessionTimeoutMs,
-    ),
-    heartbeatIntervalMs: within(
-      'consumer.heartbeat.interval.ms',
-      config.groupConsumerHeartbeatIntervalMs,
-      config.groupConsumerMinHeartbeatIntervalMs,
-      config.groupConsumerMaxHeartbeatIntervalMs,
-    ),
-    assignmentIntervalMs: within(
-      'consumer.assignment.interval.ms',
-      config.groupConsumerAssignmentIntervalMs,
-      config.groupConsumerMinAssignmentIntervalMs,
-      config.groupConsumerMaxAssignmentIntervalMs,
-    ),
+    sessionTimeoutMs: within('session.timeout.ms', config.groupConsumerSessionTimeoutMs),
+    heartbeatIntervalMs: within('heartbeat.interval.ms', config.groupConsumerHeartbeatIntervalMs),
+    assignmentIntervalMs: within('assignment.interval.ms', config.groupConsumerAssignmentIntervalMs),
   };
 }

@@ -24,10 +24,6 @@ export class GroupRegistry {
    */
   isTracking = false;
 
-  get size(): number {
-    return this.#groups.size;
-  }
-
   get(groupId: string): Group | null {
     return this.#groups.get(groupId) ?? null;
   }

@@ -59,11 +59,6 @@ export class OffsetStore {
     }
   }
 
-  /** Returns the groups that have offsets in either layer. */
-  groupIds(): IterableIterator<string> {
-    return this.#groups.keys();
-  }
-
   count(): number {
     let count = 0;
     for (const topics of this.#groups.values()) {

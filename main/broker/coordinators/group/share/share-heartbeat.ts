@@ -25,6 +25,7 @@ import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import {
+  metadataRefreshIntervalMs,
   type TopicMetadataHashes,
   computeGroupSubscription,
   resolveTopicIds,
@@ -64,8 +65,6 @@ export type ShareHeartbeatOutcome = {
   readonly initialize: { readonly stateEpoch: number; readonly partitions: PartitionIndexesByTopic } | null;
 };
 
-/** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
-const metadataRefreshIntervalMs = 2_147_483_647;
 const leaveEpoch = -1;
 
 type Target = { readonly epoch: number; readonly partitions: PartitionsByTopicId };

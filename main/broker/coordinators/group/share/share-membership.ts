@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createMemberTimers } from '../consumer-timers.ts';
+import { createMemberTimers, withRemovalRetry } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { type TopicMetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
@@ -10,9 +10,6 @@ import { resolveShareGroupSettings } from './share-group-config.ts';
 import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
 import { shareGroupEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
-
-/** Delay before retrying a member removal that could not be written. */
-const fenceRetryMs = 500;
 
 export class ShareMembership {
   readonly #context: GroupContext;
@@ -69,14 +66,8 @@ export class ShareMembership {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof ShareGroup) || member === undefined) return noOpResult;
-      return {
-        ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
-        // If the removal could not be written, the member is still in the group. Schedule another attempt, or the
-        // member would never be removed.
-        onSettled: (errorCode) => {
-          if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
-        },
-      };
+      const removal = this.remove(group, member, `no heartbeat within ${timeoutMs} ms`);
+      return withRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

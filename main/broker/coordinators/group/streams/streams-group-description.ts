@@ -5,7 +5,7 @@ import type { StreamsGroupDescribeResponse } from '../../../../wire/protocol/mes
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import type { Group } from '../group-registry.ts';
 import { StreamsGroup } from './streams-group.ts';
-import { toStoredTasks, type TasksWithEpochs, type TasksByRole } from './tasks.ts';
+import { toStoredTasksByRole } from './tasks.ts';
 import type { InternalTopic, Topology } from './topology.ts';
 
 export type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
@@ -34,17 +34,9 @@ export function describeStreamsGroup(group: Group | null, groupId: string): Desc
       processId: member.processId,
       userEndpoint: member.userEndpoint,
       clientTags: member.clientTags,
-      assignment: describedTasks(member.assigned),
-      targetAssignment: describedTasks(group.targetOf(member.memberId)),
+      assignment: toStoredTasksByRole(member.assigned),
+      targetAssignment: toStoredTasksByRole(group.targetOf(member.memberId)),
     })),
-  };
-}
-
-function describedTasks({ active, standby, warmup }: TasksByRole | TasksWithEpochs) {
-  return {
-    activeTasks: toStoredTasks(active),
-    standbyTasks: toStoredTasks(standby),
-    warmupTasks: toStoredTasks(warmup),
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { toMemberMetadataValue, streamsMemberStateCode, type StreamsGroupMember } from './streams-group-member.ts';
-import { toStoredTasks, type TaskEpochs, type TasksByRole } from './tasks.ts';
+import { toStoredTasks, toStoredTasksByRole, type TaskEpochs, type TasksByRole } from './tasks.ts';
 import type { Topology } from './topology.ts';
 
 const valueVersion = 0;
@@ -50,11 +50,7 @@ export function streamsTargetAssignmentRecord(
     name: 'StreamsGroupTargetAssignmentMember',
     key: { groupId, memberId },
     valueVersion,
-    value: {
-      activeTasks: toStoredTasks(target.active),
-      standbyTasks: toStoredTasks(target.standby),
-      warmupTasks: toStoredTasks(target.warmup),
-    },
+    value: toStoredTasksByRole(target),
   };
 }
 

@@ -15,7 +15,7 @@ import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
-import type { TopicMetadataHashes } from '../group-subscription.ts';
+import { metadataRefreshIntervalMs, type TopicMetadataHashes } from '../group-subscription.ts';
 import { isSameStreamsMemberMetadata, newStreamsGroupMember, type StreamsGroupMember } from './streams-group-member.ts';
 import {
   streamsAssignmentRecord,
@@ -28,14 +28,7 @@ import type { StreamsMembership } from './streams-membership.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
 import { type StreamsTargetAssignment, StreamsTargetAssignments } from './streams-targets.ts';
-import {
-  type TasksWithEpochs,
-  isTaskSubset,
-  areTasksWithEpochsEqual,
-  toStoredTasks,
-  toTaskSet,
-  type TasksByRole,
-} from './tasks.ts';
+import { isTaskSubset, areTasksWithEpochsEqual, toStoredTasksByRole, toTaskSet, type TasksByRole } from './tasks.ts';
 import {
   configureTopology,
   type ConfiguredTopology,
@@ -53,8 +46,6 @@ export type StreamsHeartbeatOutcome = {
   readonly missingTopics: readonly InternalTopic[];
 };
 
-/** The topology's topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
-const metadataRefreshIntervalMs = 2_147_483_647;
 const leaveEpoch = -1;
 const notValidated = -1;
 
@@ -247,7 +238,7 @@ export class StreamsHeartbeatHandler {
       memberId: member.memberId,
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
-      ...(includesTasks ? responseTasks(member.assigned) : {}),
+      ...(includesTasks ? toStoredTasksByRole(member.assigned) : {}),
       // Send 0 if this request creates the group. `group` is then a temporary object, and its endpoint epoch is
       // discarded.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
@@ -272,14 +263,6 @@ function isSameProgress(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
       areTasksWithEpochsEqual(a.assigned, b.assigned) &&
       areTasksWithEpochsEqual(a.pendingRevocation, b.pendingRevocation))
   );
-}
-
-function responseTasks({ active, standby, warmup }: TasksWithEpochs) {
-  return {
-    activeTasks: toStoredTasks(active),
-    standbyTasks: toStoredTasks(standby),
-    warmupTasks: toStoredTasks(warmup),
-  };
 }
 
 function shutdownStatus(memberId: string) {

@@ -2,16 +2,13 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createMemberTimers } from '../consumer-timers.ts';
+import { createMemberTimers, withRemovalRetry } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { resolveStreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsGroupEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
-
-/** Delay before retrying a member removal that could not be written. */
-const fenceRetryMs = 500;
 
 export class StreamsMembership {
   readonly #context: GroupContext;
@@ -88,14 +85,8 @@ export class StreamsMembership {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpResult;
-      return {
-        ...this.remove(group, member, reason),
-        // If the removal could not be written, the member is still in the group. Schedule another attempt, or the
-        // member would never be removed.
-        onSettled: (errorCode) => {
-          if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
-        },
-      };
+      const removal = this.remove(group, member, reason);
+      return withRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

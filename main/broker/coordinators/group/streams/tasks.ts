@@ -1,5 +1,7 @@
 // Types and set operations for streams tasks (KIP-1071). A task is one subtopology's work on one partition index.
 
+import { areOwnedPartitionsEqual, isSameTargetAssignment } from '../consumer-group-member.ts';
+
 /** Partition indexes keyed by subtopology id. */
 export type TaskSet = ReadonlyMap<string, ReadonlySet<number>>;
 /** Maps subtopology id and partition index to the member epoch at which the task was assigned. */
@@ -31,16 +33,32 @@ export function toStoredTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: str
     .sort((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1));
 }
 
+export function toStoredTasksByRole({ active, standby, warmup }: TasksByRole | TasksWithEpochs) {
+  return {
+    activeTasks: toStoredTasks(active),
+    standbyTasks: toStoredTasks(standby),
+    warmupTasks: toStoredTasks(warmup),
+  };
+}
+
 export function hasNoTasks({ active, standby, warmup }: TasksByRole | TasksWithEpochs): boolean {
   return active.size === 0 && standby.size === 0 && warmup.size === 0;
 }
 
 export function areTasksEqual(a: TasksByRole, b: TasksByRole): boolean {
-  return sameSet(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
+  return (
+    isSameTargetAssignment(a.active, b.active) &&
+    isSameTargetAssignment(a.standby, b.standby) &&
+    isSameTargetAssignment(a.warmup, b.warmup)
+  );
 }
 
 export function areTasksWithEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
-  return sameEpochs(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
+  return (
+    areOwnedPartitionsEqual(a.active, b.active) &&
+    isSameTargetAssignment(a.standby, b.standby) &&
+    isSameTargetAssignment(a.warmup, b.warmup)
+  );
 }
 
 /** Whether any task appears in both `reported` and `held` with the same role (active, standby or warm-up). */
@@ -59,26 +77,6 @@ export function isTaskSubset(reported: TasksByRole, held: TasksWithEpochs): bool
     isSubset(reported.standby, held.standby) &&
     isSubset(reported.warmup, held.warmup)
   );
-}
-
-function sameSet(a: TaskSet, b: TaskSet): boolean {
-  if (a.size !== b.size) return false;
-  for (const [subtopologyId, partitions] of a) {
-    const others = b.get(subtopologyId);
-    if (others?.size !== partitions.size) return false;
-    for (const partition of partitions) if (!others.has(partition)) return false;
-  }
-  return true;
-}
-
-function sameEpochs(a: TaskEpochs, b: TaskEpochs): boolean {
-  if (a.size !== b.size) return false;
-  for (const [subtopologyId, partitions] of a) {
-    const others = b.get(subtopologyId);
-    if (others?.size !== partitions.size) return false;
-    for (const [partition, epoch] of partitions) if (others.get(partition) !== epoch) return false;
-  }
-  return true;
 }
 
 function overlaps(a: TaskSet, b: TaskSet | TaskEpochs): boolean {
