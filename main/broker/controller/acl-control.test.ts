@@ -12,7 +12,7 @@ import type { CreateAclsRequest } from '../../wire/protocol/messages/create-acls
 import type { DeleteAclsRequest } from '../../wire/protocol/messages/delete-acls.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createAcls, deleteAcls } from './acl-control.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import type { ControllerView, ControllerResult } from './decision.ts';
 
 type Creation = CreateAclsRequest['creations'][number];
@@ -40,18 +40,8 @@ class Controller {
   }
 
   #run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {
-    const { records, response } = decide({
-      image: this.image,
-      settings: new BrokerSettings(this.#settings),
-      clusterId: 'cluster',
-      random: this.#random,
-      heartbeats: new BrokerHeartbeats(9000),
-      nowMs: 0,
-      wallMs: 0,
-      nextOffset: 2,
-      kraftVersion: 0,
-      kraftUpgradeRefusal: () => null,
-    });
+    const settings = new BrokerSettings(this.#settings);
+    const { records, response } = decide(controllerView({ image: this.image, settings, random: this.#random }));
     this.image = new MetadataDelta(this.image).replayAll(records).apply(provenance);
     return response;
   }

@@ -19,7 +19,7 @@ import type { DeleteAclsRequest, DeleteAclsResponse } from '../../wire/protocol/
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import {
-  ApiError,
+  invalidRequest,
   captureItemError,
   noError,
   recordsPerRequestMax,
@@ -77,7 +77,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): Co
   });
   if (ids.size > recordsPerRequestMax) {
     const message = `Cannot remove more than ${recordsPerRequestMax} acls in a single delete operation.`;
-    throw new ApiError(ErrorCode.INVALID_REQUEST, message);
+    throw invalidRequest(message);
   }
   const records = [...ids].map((id): MetadataRecord => ({
     name: 'RemoveAccessControlEntryRecord',
@@ -102,33 +102,33 @@ function newAclId(view: ControllerView): string {
 function checkNewAcl(creation: Creation): void {
   const { resourceType, resourceName, resourcePatternType, principal, operation, permissionType } = creation;
   if (resourceType === ResourceType.CLUSTER && resourceName !== clusterResourceName) {
-    throw invalid(`The only valid name for the CLUSTER resource is ${clusterResourceName}`);
+    throw invalidRequest(`The only valid name for the CLUSTER resource is ${clusterResourceName}`);
   }
-  if (resourceName === '') throw invalid('Invalid empty resource name');
+  if (resourceName === '') throw invalidRequest('Invalid empty resource name');
   if (!isKnownEnumCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
-    throw invalid(`Invalid resourceType ${enumNameOfCode(ResourceType, resourceType)}`);
+    throw invalidRequest(`Invalid resourceType ${enumNameOfCode(ResourceType, resourceType)}`);
   }
   if (resourcePatternType !== PatternType.LITERAL && resourcePatternType !== PatternType.PREFIXED) {
-    throw invalid(`Invalid patternType ${enumNameOfCode(PatternType, resourcePatternType)}`);
+    throw invalidRequest(`Invalid patternType ${enumNameOfCode(PatternType, resourcePatternType)}`);
   }
   if (!isKnownEnumCode(AclOperation, operation) || operation === AclOperation.ANY) {
-    throw invalid(`Invalid operation ${enumNameOfCode(AclOperation, operation)}`);
+    throw invalidRequest(`Invalid operation ${enumNameOfCode(AclOperation, operation)}`);
   }
   if (permissionType !== PermissionType.DENY && permissionType !== PermissionType.ALLOW) {
-    throw invalid(`Invalid permissionType ${enumNameOfCode(PermissionType, permissionType)}`);
+    throw invalidRequest(`Invalid permissionType ${enumNameOfCode(PermissionType, permissionType)}`);
   }
   if (!principal.includes(':')) {
     const reason = '(no colon is present separating the principal type from the principal name)';
-    throw invalid(`Could not parse principal from \`${principal}\` ${reason}`);
+    throw invalidRequest(`Could not parse principal from \`${principal}\` ${reason}`);
   }
 }
 
 function checkFilter({ resourceTypeFilter, patternTypeFilter, operation, permissionType }: Filter): void {
   if (!isKnownEnumCode(ResourceType, resourceTypeFilter) || !isKnownEnumCode(PatternType, patternTypeFilter)) {
-    throw invalid('Unknown patternFilter.');
+    throw invalidRequest('Unknown patternFilter.');
   }
   if (!isKnownEnumCode(AclOperation, operation) || !isKnownEnumCode(PermissionType, permissionType)) {
-    throw invalid('Unknown entryFilter.');
+    throw invalidRequest('Unknown entryFilter.');
   }
 }
 
@@ -150,8 +150,4 @@ function filterOf(filter: Filter): Parameters<typeof matchesAclFilter>[0] {
 
 function withoutId({ resourceType, resourceName, patternType, principal, host, operation, permissionType }: Acl): Acl {
   return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
-}
-
-function invalid(message: string): ApiError {
-  return new ApiError(ErrorCode.INVALID_REQUEST, message);
 }

@@ -1,7 +1,6 @@
 // Pure decision function for AlterClientQuotas, which sets quotas for users, client ids and IP addresses (KIP-13,
 // KIP-546, KIP-612). Each entity succeeds or fails as a whole, with Kafka's error messages.
 
-import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   AlterClientQuotasRequest,
   AlterClientQuotasResponse,
@@ -9,7 +8,7 @@ import type {
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
 import {
-  ApiError,
+  invalidRequest,
   captureItemError,
   type ControllerView,
   type ControllerResult,
@@ -44,7 +43,7 @@ export function alterClientQuotas(
   const entries = request.entries.map((entry) => {
     const error = captureItemError(() => {
       const key = quotaEntityKey(entry.entity);
-      if (seen.has(key)) throw invalid('Duplicate client quota entity in request');
+      if (seen.has(key)) throw invalidRequest('Duplicate client quota entity in request');
       seen.add(key);
       records.push(...changes(entry, image.clientQuotas.get(key)?.quotas ?? new Map()));
     });
@@ -60,7 +59,7 @@ function changes({ entity, ops }: Entry, before: ReadonlyMap<string, number>): M
     // Removing a key that is not set is a no-op, even if the key is unknown.
     if (remove) return before.has(key) ? [quotaRecord(entity, key, 0, true)] : [];
     const type = Object.hasOwn(types, key) ? types[key] : undefined;
-    if (type === undefined) throw invalid(`Invalid configuration key ${key}`);
+    if (type === undefined) throw invalidRequest(`Invalid configuration key ${key}`);
     checkValue(key, type, value);
     return before.get(key) === value ? [] : [quotaRecord(entity, key, value, false)];
   });
@@ -71,34 +70,32 @@ function quotaRecord(entity: QuotaEntity, key: string, value: number, remove: bo
 }
 
 function typesFor(entity: QuotaEntity): Readonly<Record<string, QuotaType>> {
-  if (entity.length === 0) throw invalid('Invalid empty client quota entity');
+  if (entity.length === 0) throw invalidRequest('Invalid empty client quota entity');
   const types = new Set<string>();
   for (const { entityType, entityName } of entity) {
     if (entityType !== 'user' && entityType !== 'client-id' && entityType !== 'ip') {
-      throw invalid(`Unhandled client quota entity type: ${entityType}`);
+      throw invalidRequest(`Unhandled client quota entity type: ${entityType}`);
     }
-    if (types.has(entityType)) throw invalid(`Invalid client quota entity, duplicate entity entry ${entityType}`);
-    if (entityName === '') throw invalid(`Empty ${entityType} not supported`);
+    if (types.has(entityType))
+      throw invalidRequest(`Invalid client quota entity, duplicate entity entry ${entityType}`);
+    if (entityName === '') throw invalidRequest(`Empty ${entityType} not supported`);
     types.add(entityType);
   }
   if (!types.has('ip')) return clientKeys;
   if (types.size > 1)
-    throw invalid('Invalid quota entity combination, IP entity shouldnot be combined with User or ClientId');
+    throw invalidRequest('Invalid quota entity combination, IP entity shouldnot be combined with User or ClientId');
   const address = entity[0]?.entityName ?? null;
   if (address !== null && !/^[0-9a-fA-F.:]+$|^[A-Za-z0-9][A-Za-z0-9.-]*$/.test(address)) {
-    throw invalid(`${address} is not a valid IP or resolvable host.`);
+    throw invalidRequest(`${address} is not a valid IP or resolvable host.`);
   }
   return addressKeys;
 }
 
 function checkValue(key: string, type: QuotaType, value: number): void {
-  if (!Number.isFinite(value) || value <= 0) throw invalid(`Quota ${key} must be greater than 0`);
+  if (!Number.isFinite(value) || value <= 0) throw invalidRequest(`Quota ${key} must be greater than 0`);
   if (type === 'DOUBLE') return;
   const most = type === 'INT' ? intMax : longMax;
-  if (value > most) throw invalid(`Proposed value for ${key} is too large for a${type === 'INT' ? 'n INT' : ' LONG'}.`);
-  if (Math.abs(value % 1) > fractionMax) throw invalid(`${key} cannot be a fractional value.`);
-}
-
-function invalid(message: string): ApiError {
-  return new ApiError(ErrorCode.INVALID_REQUEST, message);
+  if (value > most)
+    throw invalidRequest(`Proposed value for ${key} is too large for a${type === 'INT' ? 'n INT' : ' LONG'}.`);
+  if (Math.abs(value % 1) > fractionMax) throw invalidRequest(`${key} cannot be a fractional value.`);
 }

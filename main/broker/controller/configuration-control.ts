@@ -37,6 +37,7 @@ import {
   ApiError,
   captureItemError,
   checkRecordLimit,
+  invalidRequest,
   type ControllerView,
   type ControllerResult,
   type RequestItemError,
@@ -49,10 +50,6 @@ const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
 function invalidConfig(message: string): ApiError {
   return new ApiError(ErrorCode.INVALID_CONFIG, message);
-}
-
-function invalidRequest(message: string): ApiError {
-  return new ApiError(ErrorCode.INVALID_REQUEST, message);
 }
 
 function configRecord(resource: ConfigResource, name: string, value: string | null): MetadataRecord {

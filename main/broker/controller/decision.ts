@@ -24,6 +24,10 @@ export class ApiError extends Error {
   }
 }
 
+export function invalidRequest(message: string): ApiError {
+  return new ApiError(ErrorCode.INVALID_REQUEST, message);
+}
+
 /** Builds the error for a request that reached a node that is not the active controller. */
 export function notControllerError(activeControllerId: number | null): ApiError {
   const where =

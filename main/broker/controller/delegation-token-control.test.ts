@@ -11,7 +11,7 @@ import type { Requester } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import type { ControllerView, ControllerResult } from './decision.ts';
 import {
   createDelegationToken,
@@ -45,18 +45,7 @@ class Controller {
   }
 
   get #view(): ControllerView {
-    return {
-      image: this.image,
-      settings: this.#settings,
-      clusterId: 'cluster',
-      random: this.#random,
-      heartbeats: new BrokerHeartbeats(9000),
-      nowMs: 0,
-      wallMs: this.wallMs,
-      nextOffset: 2,
-      kraftVersion: 0,
-      kraftUpgradeRefusal: () => null,
-    };
+    return controllerView({ image: this.image, settings: this.#settings, random: this.#random, wallMs: this.wallMs });
   }
 
   create(client: Requester, request: Partial<Parameters<typeof createDelegationToken>[1]> = {}, apiVersion = 3) {

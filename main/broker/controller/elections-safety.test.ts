@@ -14,7 +14,7 @@ import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { noLeader, type PartitionRegistration } from '../metadata/topics-image.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Random } from '../../runtime/runtime.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
 import { alterPartition } from './isr-control.ts';
@@ -52,20 +52,8 @@ class History {
 
   get #view(): ControllerView {
     const settings = new BrokerSettings({ 'node.id': '1', 'min.insync.replicas': '2' });
-    const heartbeats = new BrokerHeartbeats(9000);
     const nextOffset = this.#offset;
-    const raft = { kraftVersion: 0, kraftUpgradeRefusal: () => null };
-    return {
-      image: this.image,
-      settings,
-      clusterId: 'c',
-      random: this.#random,
-      heartbeats,
-      nowMs: 0,
-      wallMs: 0,
-      nextOffset,
-      ...raft,
-    };
+    return controllerView({ image: this.image, settings, clusterId: 'c', random: this.#random, nextOffset });
   }
 
   get #partitions(): ReadonlyMap<number, PartitionRegistration> {

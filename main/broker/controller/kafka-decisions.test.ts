@@ -9,7 +9,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
 
@@ -18,11 +18,9 @@ const clusterId = 'any';
 
 function viewOf(image: MetadataImage): ControllerView {
   const settings = new BrokerSettings({ 'node.id': '1', 'min.insync.replicas': '2' });
-  const heartbeats = new BrokerHeartbeats(9000);
   const random = { next: () => 0, below: () => 0, bytes: (count: number) => new Uint8Array(count) };
   const nextOffset = image.provenance.lastContainedOffset + 1;
-  const raft = { kraftVersion: 0, kraftUpgradeRefusal: () => null };
-  return { image, settings, clusterId, random, heartbeats, nowMs: 0, wallMs: 0, nextOffset, ...raft };
+  return controllerView({ image, settings, clusterId, random, nextOffset });
 }
 
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { CreateTopicsRequest } from '../../wire/protocol/messages/create-topics.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
 import { registerBroker } from './cluster-control.ts';
 import type { ControllerView, ControllerResult } from './decision.ts';
@@ -59,19 +59,9 @@ class Cluster {
   replicasMax = Infinity;
 
   get view(): ControllerView {
-    return {
-      image: this.image,
-      settings: new BrokerSettings({ 'node.id': '1', 'default.replication.factor': '3', 'num.partitions': '4' }),
-      clusterId: 'cluster',
-      random: this.#random,
-      heartbeats: new BrokerHeartbeats(9000),
-      nowMs: 0,
-      wallMs: 0,
-      nextOffset: 101,
-      kraftVersion: 0,
-      kraftUpgradeRefusal: () => null,
-      replicasMax: this.replicasMax,
-    };
+    const { image, replicasMax } = this;
+    const settings = new BrokerSettings({ 'node.id': '1', 'default.replication.factor': '3', 'num.partitions': '4' });
+    return controllerView({ image, settings, random: this.#random, nextOffset: 101, replicasMax });
   }
 
   run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {

@@ -11,7 +11,7 @@ import { present } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterUserScramCredentialsRequest } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { BrokerHeartbeats } from './broker-heartbeats.ts';
+import { controllerView } from './decision.test-kit.ts';
 import { alterUserScramCredentials } from './scram-control.ts';
 
 type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
@@ -38,21 +38,9 @@ class Controller {
   }
 
   alter(request: { deletions?: Deletion[]; upsertions?: Upsertion[] }): [string, number, string | null][] {
-    const { records, response } = alterUserScramCredentials(
-      {
-        image: this.image,
-        settings: new BrokerSettings({ 'node.id': '1' }),
-        clusterId: 'cluster',
-        random: seededRandom(1, 'scram'),
-        heartbeats: new BrokerHeartbeats(9000),
-        nowMs: 0,
-        wallMs: 0,
-        nextOffset: 2,
-        kraftVersion: 0,
-        kraftUpgradeRefusal: () => null,
-      },
-      { deletions: [], upsertions: [], ...request },
-    );
+    const settings = new BrokerSettings({ 'node.id': '1' });
+    const view = controllerView({ image: this.image, settings, random: seededRandom(1, 'scram') });
+    const { records, response } = alterUserScramCredentials(view, { deletions: [], upsertions: [], ...request });
     this.image = new MetadataDelta(this.image).replayAll(records).apply(provenance);
     return response.results.map(({ user, errorCode, errorMessage }) => [user, errorCode, errorMessage]);
   }
