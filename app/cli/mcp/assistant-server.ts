@@ -12,13 +12,12 @@ import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemer
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { describeGroup } from '../admin/describe-group.ts';
+import { describeGroup, measureLag } from '../admin/describe-group.ts';
 import { describeTopic } from '../admin/describe-topic.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { checkCluster } from './check-cluster.ts';
 import { encodeRecord } from './encode-record.ts';
 import { listLagWarnings } from '../../../main/contract/lag-views.ts';
-import { measureLag } from '../admin/describe-group.ts';
 import { explainLag } from './explain-lag.ts';
 import { addProbeTool } from './probe-tool.ts';
 import { readMessages } from './find-records.ts';
@@ -103,8 +102,7 @@ async function viewOf({ request }: McpClusterConnection): Promise<ClusterView> {
 
 function addReadTools(server: McpServer, options: McpServerOptions): void {
   const { lagPollIntervalMs = lagPollIntervalMsDefault } = options;
-  const { registerTool } = boundTo(server);
-  registerTool(
+  server.registerTool(
     'describe_cluster',
     {
       description: 'Brokers, controller, and partitions that have no leader or too few replicas.',
@@ -136,7 +134,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       });
     },
   );
-  registerTool(
+  server.registerTool(
     'list_topics',
     {
       description: `Topics with their partitions and replicas, at most ${topicsMax}.`,
@@ -152,7 +150,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       return toolResult({ count: found.length, topics: listed });
     },
   );
-  registerTool(
+  server.registerTool(
     'list_groups',
     {
       description: 'Consumer groups with their state, members, lag and status.',
@@ -176,7 +174,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       );
     },
   );
-  registerTool(
+  server.registerTool(
     'explain_lag',
     {
       description: `Why a consumer group is behind: polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
@@ -203,8 +201,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
 }
 
 function addDescribeTools(server: McpServer, options: McpServerOptions): void {
-  const { registerTool } = boundTo(server);
-  registerTool(
+  server.registerTool(
     'describe_topic',
     {
       description: 'The settings of a topic, and the leader, replicas and offsets of each partition.',
@@ -220,7 +217,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
       return toolResult(await describeTopic(cluster.request, await viewOf(cluster), topic, allSettings));
     },
   );
-  registerTool(
+  server.registerTool(
     'describe_group',
     {
       description: 'The members of a group with their assignments, and its offsets and lag per partition.',
@@ -232,7 +229,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
       return toolResult(await describeGroup(cluster.request, await viewOf(cluster), group));
     },
   );
-  registerTool(
+  server.registerTool(
     'read_messages',
     {
       description:
@@ -260,7 +257,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
 }
 
 function addCheckTool(server: McpServer, options: McpServerOptions): void {
-  boundTo(server).registerTool(
+  server.registerTool(
     'check_cluster',
     {
       description:
@@ -283,14 +280,13 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
 
 /** Drills run on temporary clusters and never touch the connected one. */
 function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
-  const { registerTool } = boundTo(server);
   const library = new DrillLibrary(nodeRuntime().disk, drillDirectory);
-  registerTool(
+  server.registerTool(
     'list_drills',
     { description: 'Failures that can be rehearsed, and what each teaches.', annotations: reads },
     () => Promise.resolve(toolResult(library.drills().map(({ name, title, teaches }) => ({ name, title, teaches })))),
   );
-  registerTool(
+  server.registerTool(
     'run_drill',
     {
       description: 'Rehearses a failure on a temporary local cluster and returns the verdict. Takes 10 to 60 s.',
@@ -315,7 +311,7 @@ function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
 }
 
 function addWriteTools(server: McpServer, options: McpServerOptions): void {
-  boundTo(server).registerTool(
+  server.registerTool(
     'send_message',
     {
       description:
@@ -351,8 +347,4 @@ function addWriteTools(server: McpServer, options: McpServerOptions): void {
       return toolResult({ ...written, subjects });
     },
   );
-}
-
-function boundTo(server: McpServer): Pick<McpServer, 'registerTool'> {
-  return { registerTool: server.registerTool.bind(server) as McpServer['registerTool'] };
 }
