@@ -20,10 +20,10 @@ export function limitUnauthenticatedConnections(server: Server): (socket: Duplex
     withoutData.add(socket);
     socket.on('close', () => forget(socket));
     if (withoutData.size + withData.size <= connectionsMax) return;
-    const [longest] = withoutData.size > 1 ? withoutData : withData;
-    if (longest === undefined) return;
-    forget(longest);
-    longest.destroy();
+    const [oldest] = withoutData.size > 1 ? withoutData : withData;
+    if (oldest === undefined) return;
+    forget(oldest);
+    oldest.destroy();
   });
   server.on('request', ({ socket }) => {
     if (withoutData.delete(socket)) withData.add(socket);

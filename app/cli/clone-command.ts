@@ -11,7 +11,7 @@ export const topicsOption = valueOption(
 
 export const cloneCommand = {
   task: 'run',
-  summary: 'copy a cluster to here',
+  summary: 'clone a cluster locally',
   forms: [
     [
       '--bootstrap HOST:PORT --to DIR',

@@ -62,7 +62,7 @@ export const commands = {
   },
   app: {
     task: 'run',
-    summary: 'start one with the app',
+    summary: 'start a cluster and the app',
     forms: [['', 'Starts a cluster with a demo workload and opens the app in a browser.']],
     options: {
       'no-open': flagOption('prints the address of the app without opening a browser'),

@@ -1,6 +1,6 @@
 // Turns SIGINT, SIGTERM and SIGHUP into one promise. A second signal exits the process immediately.
 
-export type ShutdownSignal = { readonly whenRequested: Promise<void>; now(): void; release(): void };
+export type ShutdownSignal = { readonly whenRequested: Promise<void>; request(): void; release(): void };
 
 type Environment = {
   readonly process: Pick<NodeJS.Process, 'on' | 'off'> & { exit(code: number): void };
@@ -19,20 +19,20 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
   let requestedMs: number | null = null;
   let resolveRequested: () => void = () => undefined;
   const whenRequested = new Promise<void>((resolve) => (resolveRequested = resolve));
-  const now = (): void => {
+  const request = (): void => {
     requestedMs ??= nowMs();
     resolveRequested();
   };
   const receive = (): void => {
     // A second signal exits without stopping the brokers. They exit on their own when their IPC channel closes.
     if (requestedMs !== null && nowMs() - requestedMs > duplicateSignalWindowMs) process.exit(130);
-    now();
+    request();
   };
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, receive);
   return {
     whenRequested,
-    now,
+    request,
     release: () => {
       for (const signal of signals) process.off(signal, receive);
     },

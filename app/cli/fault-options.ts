@@ -51,7 +51,7 @@ function kindsWith(option: string): string {
 export const faultKindsHelp = [
   'Kinds of faults:',
   ...faultKindNames.map((kind) => entry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
-  entry(powerLoss, '[--torn]', 'at once: the process dies and loses what it had not synced; takes --broker 1,2 or all'),
+  entry(powerLoss, '[--torn]', 'kills the process and discards unsynced data; takes --broker 1,2 or all'),
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
 ].join('\n');
 

@@ -69,7 +69,7 @@ ${help}
     this.#lines?.close();
   }
 
-  take({ samples, marks, state }: DrillProgress): void {
+  onProgress({ samples, marks, state }: DrillProgress): void {
     this.#sample = samples.at(-1) ?? this.#sample;
     this.#marks = mergeClientMarks(this.#marks, marks).slice(-marksShown);
     if (state === 'running' && !this.#hasBegun) {

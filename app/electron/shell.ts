@@ -193,7 +193,8 @@ export class DesktopShell {
 
   /** Opens a drill file in the editor, or a project file in the dialog that creates its cluster. */
   openFile(path: string): void {
-    if (!isDrillFile(path)) return dialog.showErrorBox('Not a drill file', `${path} does not end in .yaml or .yml`);
+    if (!isDrillFile(path))
+      return dialog.showErrorBox('Not a drill or project file', `${path} does not end in .yaml or .yml`);
     try {
       const { size } = statSync(path);
       if (size > drillCharactersMax)

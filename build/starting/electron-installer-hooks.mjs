@@ -20,7 +20,7 @@ globalThis.fetch = async (url, options) => {
   try {
     restartIdleTimer(`${host} does not respond`);
     const response = await plainFetch(url, { ...options, signal: abort.signal });
-    if (!response.ok) throw new Error(`${host} answered ${response.status} ${response.statusText}`.trim());
+    if (!response.ok) throw new Error(`${host} returned ${response.status} ${response.statusText}`.trim());
     const total = Number(response.headers.get('content-length') ?? 0);
     let transferred = 0;
     let reportedMs = -Infinity;

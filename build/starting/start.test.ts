@@ -107,7 +107,7 @@ test('a download that the server refuses falls back to the browser and is not re
   respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
-    /^Opening the browser: Electron could not be downloaded \(127\.0\.0\.1:\d+ answered 403 Forbidden\)/,
+    /^Opening the browser: Electron could not be downloaded \(127\.0\.0\.1:\d+ returned 403 Forbidden\)/,
   );
   expect(output).toContain('For the desktop app run "npx install-electron", then "npm start".');
   expect(output).toContain('browser: --brokers 1');

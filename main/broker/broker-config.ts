@@ -189,7 +189,7 @@ function checkGroups(settings: BrokerSettings): void {
   const unknown = shareAssignors.find((name) => name !== 'simple' && name !== simpleAssignorClass);
   if (unknown === undefined) return;
   throw new InvalidSettingsError(
-    `group.share.assignors: Class ${unknown} cannot be found. Java classes can't be loaded here; use simple.`,
+    `group.share.assignors: Class ${unknown} cannot be found. Highwater cannot load Java classes. Use simple.`,
   );
 }
 
@@ -206,7 +206,7 @@ function checkPolicies(settings: BrokerSettings): void {
     const value = settings.text(name) ?? '';
     if (value === '') continue;
     throw new InvalidSettingsError(
-      `Invalid value ${value} for configuration ${name}: Class ${value} could not be found. Java classes can't be loaded here.`,
+      `Invalid value ${value} for configuration ${name}: Class ${value} could not be found. Highwater cannot load Java classes.`,
     );
   }
 }

@@ -86,7 +86,7 @@ export type BrokerServicesOptions = {
 const telemetryKeys: ReadonlySet<number> = new Set([getTelemetrySubscriptionsApi.key, pushTelemetryApi.key]);
 
 export class BrokerServices {
-  readonly answers = new ResponseMemoryLimiter();
+  readonly responseMemory = new ResponseMemoryLimiter();
   readonly #options: BrokerServicesOptions;
   readonly #replicas: ReplicaManager;
   readonly #assignmentQueue: ReplicaAssignmentQueue;
@@ -187,7 +187,7 @@ export class BrokerServices {
       connections: new NodeLeaderConnections(fetches, offsets, settings.number('replica.socket.timeout.ms')),
       journal,
       brokerEpoch,
-      responseBytesMax: () => this.answers.recordBudgetBytes,
+      responseBytesMax: () => this.responseMemory.recordBudgetBytes,
       throttles: {
         leader: new SharedReplicationThrottle('leader', ofThrottles),
         follower: new SharedReplicationThrottle('follower', ofThrottles),
@@ -201,7 +201,7 @@ export class BrokerServices {
   #createShares(autoTopicCreation: AutoTopicCreation): ShareServices {
     return new ShareServices({
       ...this.#coordinatorOptions('groups', '__share_group_state'),
-      responseBytesMax: () => this.answers.recordBudgetBytes,
+      responseBytesMax: () => this.responseMemory.recordBudgetBytes,
       settings: this.#options.settings,
       replicas: this.#replicas,
       connections: this.#connections.shares,

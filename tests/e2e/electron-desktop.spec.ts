@@ -125,7 +125,7 @@ test('a file dropped on the window opens as a drill, and the window does not nav
   expect(hash()).toBe('#/drills/my%20drill.yaml?edit=yes');
   expect(await drop('file:///tmp/page.html')).toBe(true);
   expect(await app.evaluate(({ double }) => double.errorBoxes.splice(0))).toEqual([
-    { title: 'Not a drill file', content: '/tmp/page.html does not end in .yaml or .yml' },
+    { title: 'Not a drill or project file', content: '/tmp/page.html does not end in .yaml or .yml' },
   ]);
 });
 

@@ -54,7 +54,7 @@ test('on macOS, launching with a drill file opens the editor, and launching with
   const other = await start('finder-2', [`--data=${join(temporary.path, 'b')}`, '--open-file=/tmp/notes.txt']);
   await expect(new ClusterPage(other.page).header()).toContainText('Ready');
   expect(await other.app.evaluate(({ double }) => double.errorBoxes.map(({ title }) => title))).toEqual([
-    'Not a drill file',
+    'Not a drill or project file',
   ]);
 });
 

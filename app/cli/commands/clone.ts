@@ -109,7 +109,7 @@ function resumedClone(
   const mismatches = [
     ...(unfinished.sourceClusterId === read.sourceClusterId ? [] : ['of another cluster']),
     ...(unfinished.topicPattern === read.topicPattern ? [] : ['with other --topics']),
-    ...(records === null ? ['with records'] : []),
+    ...(records === null ? ['that includes records'] : []),
   ];
   if (mismatches.length === 0) return { ...read, plan: unfinished.plan };
   const message = `${directory.path} holds an incomplete clone ${mismatches.join(' and ')}`;

@@ -120,7 +120,7 @@ async function incident(subject: string | undefined, parsed: ParsedArguments): P
     dataDir,
     brokerScript,
     isOnCall: true,
-    onProgress: (progress) => prompt.take(progress),
+    onProgress: (progress) => prompt.onProgress(progress),
     onStart: (started, bootstrap) => {
       void end.whenRequested.then(() => started.abort());
       if (started.onCall !== null) prompt.open(started.onCall, { bootstrap, dataDir, seed });

@@ -55,8 +55,8 @@ async function open(target: ClusterTarget, readOnly: boolean): Promise<McpCluste
   return {
     bootstrap,
     request: client.request,
-    look: () => cluster.look(),
-    note: async (tool, subject) => {
+    refresh: () => cluster.look(),
+    recordToolCall: async (tool, subject) => {
       if (target.kind === 'local') await requestRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
     },
     stop: () => cluster.stop(),

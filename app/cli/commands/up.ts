@@ -50,8 +50,8 @@ export async function withJsonErrorLine(args: string[], action: () => Promise<nu
  */
 export function createShutdownSignal(parsed: ParsedArguments): ReturnType<typeof listenForShutdownSignals> {
   const end = listenForShutdownSignals();
-  if (parsed.values['with-parent'] === true) watchParentExit(() => end.now());
-  if (parsed.values['with-stdin'] === true) watchStdinClose(() => end.now());
+  if (parsed.values['with-parent'] === true) watchParentExit(() => end.request());
+  if (parsed.values['with-stdin'] === true) watchStdinClose(() => end.request());
   return end;
 }
 

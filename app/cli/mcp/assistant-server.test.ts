@@ -57,8 +57,8 @@ async function assistant(change: Partial<McpServerOptions> = {}) {
       Promise.resolve({
         bootstrap: 'localhost:9092',
         request: connectInProcess({ handlers, subscribe: () => () => undefined }).request,
-        look: () => Promise.resolve(true),
-        note: (tool, subject) => Promise.resolve(void noted.push(`${tool} ${subject}`)),
+        refresh: () => Promise.resolve(true),
+        recordToolCall: (tool, subject) => Promise.resolve(void noted.push(`${tool} ${subject}`)),
         stop: () => Promise.resolve(),
       }),
     log: () => undefined,

@@ -29,9 +29,9 @@ export type McpClusterConnection = {
    * Refreshes the view of the cluster. Returns false if no broker responds, or if another cluster now runs at the
    * address.
    */
-  look(): Promise<boolean>;
+  refresh(): Promise<boolean>;
   /** Records a tool call in a local cluster's event journal. Does nothing for an external cluster. */
-  note(tool: string, subject: string): Promise<void>;
+  recordToolCall(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
 };
 
@@ -92,7 +92,7 @@ async function clusterFor(
   }
   log(`highwater mcp: ${tool} ${subject}`.trimEnd() + (name === undefined ? '' : ` on ${name}`));
   const opened = await cluster(name);
-  await opened.note(tool, subject);
+  await opened.recordToolCall(tool, subject);
   return opened;
 }
 
@@ -187,7 +187,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       const before = await poll();
       const startMs = performance.now();
       await pause(lagPollIntervalMs);
-      await cluster.look();
+      await cluster.refresh();
       const now = await poll();
       if (now === null) throw new Error(`there is no group ${group}; list_groups names them`);
       const report = explainLag(before, now, performance.now() - startMs);

@@ -12,7 +12,7 @@ function address() {
     events.push(`open ${clusterId}`);
     return Promise.resolve({
       bootstrap: clusterId,
-      look: () => Promise.resolve(at.clusterId === clusterId),
+      refresh: () => Promise.resolve(at.clusterId === clusterId),
       stop: () => Promise.resolve(void events.push(`stop ${clusterId}`)),
     } as unknown as McpClusterConnection);
   };

@@ -30,7 +30,7 @@ export class ReconnectingCluster {
   }
 
   async #current(): Promise<McpClusterConnection> {
-    if (this.#opened !== null && !(await this.#opened.look())) {
+    if (this.#opened !== null && !(await this.#opened.refresh())) {
       await this.#opened.stop();
       this.#opened = null;
     }

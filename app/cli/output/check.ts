@@ -19,7 +19,7 @@ import { formatTable } from './table.ts';
 const detailsMax = 6;
 const namesMax = 20;
 const commandCharactersMax = 1500;
-const complete = '--json and --report have all';
+const complete = 'see --json or --report';
 
 export function formatCheck(cluster: string, summary: CheckSummary): string {
   const { findings, notChecked } = summary;

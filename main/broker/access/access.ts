@@ -92,7 +92,7 @@ export class AccessControl {
   }
 
   anyTopic(requester: Requester, operation: AclOperation): boolean {
-    return this.#authorizer.allowsWithAny(requester, operation, ResourceType.TOPIC);
+    return this.#authorizer.allowsAnyResource(requester, operation, ResourceType.TOPIC);
   }
 
   /** Computes the "authorized operations" field of a response: a bit set indexed by operation code. */
@@ -117,7 +117,7 @@ export class AccessControl {
   }
 
   /** The value of the broker setting `auto.create.topics.enable`. */
-  get createsTopics(): boolean {
+  get autoCreatesTopics(): boolean {
     return this.#options.settings.boolean('auto.create.topics.enable', this.#options.image());
   }
 }

@@ -107,7 +107,7 @@ describe('Authorizer with allow.everyone.if.no.acl.found', () => {
   );
 });
 
-describe('Authorizer.allowsWithAny (KIP-679)', () => {
+describe('Authorizer.allowsAnyResource (KIP-679)', () => {
   const alice = { principal: 'User:alice', clientAddress: '127.0.0.1' };
   it.each([
     [[], false],
@@ -128,13 +128,13 @@ describe('Authorizer.allowsWithAny (KIP-679)', () => {
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
   ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, response) => {
-    expect(authorizer(entries).allowsWithAny(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(response);
+    expect(authorizer(entries).allowsAnyResource(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(response);
   });
 
   it('always allows a super user', () => {
     const root = { ...alice, principal: 'User:root' };
     const denied = authorizer(['DENY User:* ALL on TOPIC *']);
-    expect(denied.allowsWithAny(root, AclOperation.WRITE, ResourceType.TOPIC)).toBe(true);
+    expect(denied.allowsAnyResource(root, AclOperation.WRITE, ResourceType.TOPIC)).toBe(true);
   });
 });
 

@@ -72,7 +72,7 @@ export class Authorizer {
    * `allow.everyone.if.no.acl.found`. Otherwise it searches for an ALLOW ACL that no DENY ACL overrides. That search
    * ignores implied operations, such as READ implying DESCRIBE.
    */
-  allowsWithAny(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
+  allowsAnyResource(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;
     const allowed: Acl[] = [];
     const deniedNames = new Set<string>();

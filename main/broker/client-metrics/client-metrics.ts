@@ -185,7 +185,7 @@ export class ClientMetrics {
     try {
       const outputBytesMax = this.#options.settings.number('telemetry.max.bytes');
       const points = decodeMetricsData(decompress(type, metrics, { outputBytesMax }));
-      this.#pushed.take(instance.id, instance.attributes.get('client_id') ?? '', points);
+      this.#pushed.add(instance.id, instance.attributes.get('client_id') ?? '', points);
       instance.exportCount++;
       return this.#pushDone(instance, ErrorCode.NONE);
     } catch (error) {

@@ -22,7 +22,7 @@ export class PushedMetrics {
   /** The stored metrics of each client, keyed by client instance id, least recently active first. */
   readonly #clients = new Map<string, Client>();
 
-  take(clientInstanceId: string, clientId: string, points: readonly MetricPoint[]): void {
+  add(clientInstanceId: string, clientId: string, points: readonly MetricPoint[]): void {
     const client = this.#clients.get(clientInstanceId) ?? { clientId, series: new Map<string, Series>() };
     this.#clients.delete(clientInstanceId);
     this.#clients.set(clientInstanceId, client);

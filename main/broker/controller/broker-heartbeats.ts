@@ -28,7 +28,7 @@ export class BrokerHeartbeats {
     return this.#sessionTimeoutMs;
   }
 
-  contact(brokerId: number): BrokerHeartbeatState | null {
+  stateOf(brokerId: number): BrokerHeartbeatState | null {
     return this.#brokers.get(brokerId) ?? null;
   }
 
@@ -102,7 +102,7 @@ export class BrokerHeartbeats {
   }
 
   /** Returns the ids of the unfenced brokers whose session has expired. */
-  stale(nowMs: number): number[] {
+  expiredBrokerIds(nowMs: number): number[] {
     const ids: number[] = [];
     for (const [id, contact] of this.#brokers) {
       if (

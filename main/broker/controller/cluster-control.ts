@@ -236,7 +236,7 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
       if (hasLeaderships(view, broker.id)) return 'controlledShutdown';
       // A broker in controlled shutdown may stop once all active brokers have read the metadata records that moved its
       // partition leaderships away.
-      const offset = view.heartbeats.contact(broker.id)?.controlledShutdownOffset ?? null;
+      const offset = view.heartbeats.stateOf(broker.id)?.controlledShutdownOffset ?? null;
       const lowest = view.heartbeats.lowestActiveOffset();
       return offset === null || lowest === null || offset <= lowest ? 'shutdownNow' : 'controlledShutdown';
     }

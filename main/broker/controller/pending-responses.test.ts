@@ -19,7 +19,7 @@ function setUp() {
         void outcomes.push(`${lastOffset} ${code === ErrorCode.NOT_CONTROLLER ? 'not done' : 'unknown'}`),
     });
   const commit = (lastOffset: number, epoch: number): void =>
-    responses.committed({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
+    responses.onCommit({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
   return { responses, outcomes, wait, commit };
 }
 
@@ -45,10 +45,10 @@ describe('pending controller responses', () => {
     expect(outcomes).toEqual(['10 done', '15 not done']);
   });
 
-  it('fail with NOT_CONTROLLER on replaced(), and with REQUEST_TIMED_OUT on abandon()', () => {
+  it('fail with NOT_CONTROLLER on rejectAll(), and with REQUEST_TIMED_OUT on abandon()', () => {
     const { responses, outcomes, wait } = setUp();
     wait(10, 3);
-    responses.replaced(notController());
+    responses.rejectAll(notController());
     wait(11, 5);
     responses.abandon();
     expect(outcomes).toEqual(['10 not done', '11 unknown']);

@@ -38,7 +38,7 @@ export class PendingResponses {
    * Settles the pending responses up to the end of a committed batch. A response fails if another leader replaced its
    * records. Otherwise it is resolved, after its metadata change (if any) is passed to `onDone`.
    */
-  committed(
+  onCommit(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
     onDone: (change: CommittedMetadataChange) => void,
     replaced: () => ApiError,
@@ -63,7 +63,7 @@ export class PendingResponses {
    * Rejects all pending responses with `error`. Called when this node becomes the active controller again. Its whole
    * log is committed by then, so any response that is still pending lost its records to another leader.
    */
-  replaced(error: ApiError): void {
+  rejectAll(error: ApiError): void {
     for (const each of this.#waiting.splice(0)) each.reject(error);
   }
 

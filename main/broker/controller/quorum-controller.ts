@@ -36,7 +36,7 @@ import {
   type ControllerView,
   type ControllerResult,
 } from './decision.ts';
-import { BrokerFencingQueue } from './departing-brokers.ts';
+import { BrokerFencingQueue } from './broker-fencing-queue.ts';
 import { removeExpiredTokens } from './delegation-token-control.ts';
 import { balanceLeaders, electUncleanLeaders } from './leadership-control.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
@@ -117,7 +117,7 @@ export class QuorumController {
 
   onCommit(batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch }): void {
     const { journal } = this.#options;
-    this.#pending.committed(
+    this.#pending.onCommit(
       batch,
       (change) => journalMetadataChange(journal, change),
       () => this.#notController(),
@@ -217,7 +217,7 @@ export class QuorumController {
     const decide = (view: ControllerView): ControllerResult<BrokerHeartbeatResponse> => {
       const decision = processBrokerHeartbeat(view, request);
       next = decision.next;
-      isStopping = view.heartbeats.contact(brokerId)?.controlledShutdownOffset !== null;
+      isStopping = view.heartbeats.stateOf(brokerId)?.controlledShutdownOffset !== null;
       return decision;
     };
     return this.perform(heartbeatCause(request), decide, (heartbeats, lastOffset) => {
@@ -298,7 +298,7 @@ export class QuorumController {
 
   #activate(epoch: LeaderEpoch): void {
     const { loader, settings, clock, journal } = this.#options;
-    this.#pending.replaced(this.#notController());
+    this.#pending.rejectAll(this.#notController());
     const heartbeats = new BrokerHeartbeats(settings.number('broker.session.timeout.ms'));
     const nowMs = clock.monotonicMs();
     for (const broker of loader.image.cluster.brokers.values()) heartbeats.register(broker.id, broker.isFenced, nowMs);
@@ -379,7 +379,7 @@ export class QuorumController {
     // A very late timer means that this process was stalled (laptop sleep, SIGSTOP). The missing heartbeats are then
     // not the brokers' fault, so restart their sessions.
     if (lateMs > heartbeats.sessionTimeoutMs / 2) heartbeats.renewAll(nowMs);
-    for (const brokerId of heartbeats.stale(nowMs)) {
+    for (const brokerId of heartbeats.expiredBrokerIds(nowMs)) {
       heartbeats.endSession(brokerId);
       departing.add(brokerId);
     }

@@ -74,7 +74,8 @@ function authorizeTopics(
 ): { readonly allowed: RequestedTopic[]; readonly refused: MetadataTopic[] } {
   const allowed: RequestedTopic[] = [];
   const refused = new Map<string, MetadataTopic>();
-  const needsTopicCreateAcl = allowsCreation && access.createsTopics && !access.cluster(context, AclOperation.CREATE);
+  const needsTopicCreateAcl =
+    allowsCreation && access.autoCreatesTopics && !access.cluster(context, AclOperation.CREATE);
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;

@@ -71,7 +71,7 @@ export class ClassicGroupMember {
    * Whether the member's session is exempt from expiry. A member cannot send heartbeats while it waits for a JoinGroup
    * or SyncGroup response. New members are not exempt, so that their first JoinGroup can time out.
    */
-  get isExcusedFromHeartbeat(): boolean {
+  get isExemptFromExpiry(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
   }
 

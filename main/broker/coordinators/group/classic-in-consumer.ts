@@ -100,7 +100,7 @@ export class ClassicMemberAdapter {
       return this.#downgrade(progress, holder, hasChanged, reported, protocols, reply);
     }
     const target = heartbeat.targetIfDue(progress, epoch);
-    const member = heartbeat.reconciled(progress, target, hasChanged, reported);
+    const member = heartbeat.reconcile(progress, target, hasChanged, reported);
     const { groupId } = group;
     return {
       records,
@@ -129,7 +129,7 @@ export class ClassicMemberAdapter {
     const { migration, heartbeat } = this.#parts;
     const { group, after, records } = progress;
     const last = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
-    const member = hasChanged ? after : heartbeat.reconciled(progress, last, false, reported);
+    const member = hasChanged ? after : heartbeat.reconcile(progress, last, false, reported);
     const decision = migration.downgradeOnReplace(group, holder, member, hasChanged, records);
     return {
       ...decision,
@@ -194,7 +194,7 @@ export class ClassicMemberAdapter {
 
   // ── Heartbeat ──
 
-  beat(group: ConsumerGroup, request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
+  heartbeat(group: ConsumerGroup, request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
     const { membership, heartbeat } = this.#parts;
     const { groupId, memberId, generationId, groupInstanceId } = request;
     const { member, classic } = this.#member(group, memberId, groupInstanceId);

@@ -88,7 +88,7 @@ export class ClassicMembership {
 
   heartbeat(request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
-    if (consumerGroup !== null) return this.#inConsumer.beat(consumerGroup, request);
+    if (consumerGroup !== null) return this.#inConsumer.heartbeat(consumerGroup, request);
     const group = this.#context.groups.classic(request.groupId);
     if (group === null) throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);

@@ -143,7 +143,7 @@ export class ConsumerHeartbeatHandler {
     const hasChanged = namesChanged || regexChange !== 'none';
     const epoch = this.newEpochIfDue(progress, namesChanged || regexChange === 'resolved');
     const target = this.targetIfDue(progress, epoch);
-    const member = this.reconciled(progress, target, hasChanged, reported);
+    const member = this.reconcile(progress, target, hasChanged, reported);
     this.#membership.touch(groupId, memberId);
     const isFull =
       request.rebalanceTimeoutMs !== -1 &&
@@ -224,7 +224,7 @@ export class ConsumerHeartbeatHandler {
   }
 
   /** Moves the member one step towards its target assignment and returns the updated member. */
-  reconciled(
+  reconcile(
     { group, after, records }: ConsumerMemberUpdate,
     target: Target,
     hasSubscriptionChanged: boolean,

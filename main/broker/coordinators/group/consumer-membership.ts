@@ -131,14 +131,18 @@ export class ConsumerMembership {
       group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     }
     if (this.#migration.mayDowngrade(group, members)) return this.#migration.downgrade(group, members);
-    return { records: this.removal(group, members, reason), response: null };
+    return { records: this.removalRecords(group, members, reason), response: null };
   }
 
   /**
    * Returns the records that remove members and bump the group epoch. The members' timers keep running, but have no
    * effect once the members are gone.
    */
-  removal(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorRecord[] {
+  removalRecords(
+    group: ConsumerGroup,
+    members: readonly ConsumerGroupMember[],
+    reason: string,
+  ): GroupCoordinatorRecord[] {
     const { groupId } = group;
     const records = members.flatMap(({ memberId }) => memberTombstones(groupId, memberId));
     const changes = members.map((before): MemberChange => ({ before, after: null }));

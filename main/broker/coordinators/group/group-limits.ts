@@ -3,11 +3,11 @@
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 
-export type BoundedSetting = { readonly value: number; readonly least: number; readonly most: number };
+export type BoundedSetting = { readonly value: number; readonly min: number; readonly max: number };
 
 /** Returns a function that reads a broker setting together with its bounds, `min.<name>` and `max.<name>`. */
 export function createBoundedSettingReader(number: (name: string) => number): (name: string) => BoundedSetting {
-  return (name) => ({ value: number(name), least: number(`min.${name}`), most: number(`max.${name}`) });
+  return (name) => ({ value: number(name), min: number(`min.${name}`), max: number(`max.${name}`) });
 }
 
 /**
@@ -20,8 +20,8 @@ export function createGroupSettingReader(
   prefix: string,
 ): (name: string, limited: BoundedSetting) => number {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  return (name, { value, least, most }) => {
+  return (name, { value, min, max }) => {
     const wanted = own.get(`${prefix}.${name}`);
-    return wanted === undefined ? value : Math.min(Math.max(Number(wanted), least), most);
+    return wanted === undefined ? value : Math.min(Math.max(Number(wanted), min), max);
   };
 }

@@ -358,8 +358,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     // A share group never expires, because its progress is stored by the share coordinator rather than as committed
     // offsets.
     if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return noOpResult;
-    const { records, isAll } = this.offsets.expired(group);
-    if (isAll && group.isEmpty) records.push(...this.#tombstonesOf(group));
+    const { records, isAllExpired } = this.offsets.expired(group);
+    if (isAllExpired && group.isEmpty) records.push(...this.#tombstonesOf(group));
     return { records, response: null, isAtomic: false };
   }
 

@@ -237,13 +237,13 @@ export class GroupOffsets {
   // ── expiry ──
 
   /**
-   * Returns tombstones for the group's expired offsets. `isAll` is true if the group has no offsets left afterwards.
+   * Returns tombstones for the group's expired offsets. `isAllExpired` is true if no offsets are left afterwards.
    */
-  expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAll: boolean } {
+  expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAllExpired: boolean } {
     const { groupId } = group;
     const records: GroupCoordinatorRecord[] = [];
     const retainedSince = retentionStart(group);
-    let isAll = !this.#store.hasOpenTransaction(groupId);
+    let isAllExpired = !this.#store.hasOpenTransaction(groupId);
     for (const [topic, partition, committed] of this.#store.all(groupId, 'newest')) {
       const isExpired =
         retainedSince !== null &&
@@ -251,9 +251,9 @@ export class GroupOffsets {
         this.#isExpired(committed, retainedSince(committed)) &&
         !this.#store.hasPending(groupId, topic, partition);
       if (isExpired) records.push(offsetTombstone(groupId, topic, partition));
-      else isAll = false;
+      else isAllExpired = false;
     }
-    return { records, isAll };
+    return { records, isAllExpired };
   }
 
   #isExpired(committed: OffsetAndMetadata, sinceMs: number): boolean {

@@ -92,7 +92,10 @@ export class PartitionOwnershipTracker {
     if (group instanceof StreamsGroup) {
       const member = group.members.get(memberId);
       if (member === undefined) return [];
-      return [...group.readBy(member.assigned.active), ...group.readBy(member.pendingRevocation.active)];
+      return [
+        ...group.inputPartitionsOf(member.assigned.active),
+        ...group.inputPartitionsOf(member.pendingRevocation.active),
+      ];
     }
     if (group instanceof ShareGroup) {
       const member = group.members.get(memberId);

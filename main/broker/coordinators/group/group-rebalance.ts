@@ -48,7 +48,7 @@ export class ClassicRebalancer {
       return group.state === 'PreparingRebalance' && group.hasAllMembersJoined ? this.completeJoin(group) : noOpResult;
     }
     const member = group.members.get(memberId);
-    if (member === undefined || member.isExcusedFromHeartbeat) return noOpResult;
+    if (member === undefined || member.isExemptFromExpiry) return noOpResult;
     this.removeMember(group, member, `no heartbeat within ${member.sessionTimeoutMs} ms`);
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') {
       return this.prepareOrComplete(group, `removing member ${memberId} on heartbeat expiration`);

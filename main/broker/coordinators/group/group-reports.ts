@@ -71,7 +71,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
       memberId,
       clientId,
       host: hostOf(clientHost),
-      partitions: group.readBy(assigned.active),
+      partitions: group.inputPartitionsOf(assigned.active),
     }));
     return { groupId, protocolType: group.protocolType, state, generation: group.epoch, members, offsets };
   }

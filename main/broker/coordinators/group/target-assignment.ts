@@ -52,7 +52,7 @@ export function resolveAssignorNames(configured: readonly string[]): string[] {
   const unknown = names.find((name) => !assignors.has(name));
   if (unknown !== undefined) {
     throw new InvalidSettingsError(
-      `group.consumer.assignors: Class ${unknown} cannot be found. Java classes can't be loaded here, only uniform and range are known.`,
+      `group.consumer.assignors: Class ${unknown} cannot be found. Highwater cannot load Java classes. Use uniform or range.`,
     );
   }
   return names;

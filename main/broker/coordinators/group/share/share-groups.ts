@@ -114,7 +114,8 @@ export class ShareGroups {
   async #recordInitializationResults(groupId: string, results: PartitionResults): Promise<void> {
     const { done, failed } = splitByOutcome(results);
     if (done.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.initialized(groupId, done));
-    if (failed.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.notInitialized(groupId, failed));
+    if (failed.size > 0)
+      await this.#write(groupId, (machine) => machine.shareOffsets.initializationFailed(groupId, failed));
   }
 
   async describe(groupId: string): Promise<DescribedGroup> {

@@ -58,7 +58,7 @@ export class ShareStateOperations {
     return { records: [this.#record(groupId, topics)], response: null };
   }
 
-  notInitialized(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
+  initializationFailed(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, dropFailedInitializations(group.topics, failed))], response: null };

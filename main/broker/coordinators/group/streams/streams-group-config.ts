@@ -33,8 +33,8 @@ export function readStreamsGroupConfig(settings: BrokerSettings, image?: Metadat
     assignmentIntervalMs: limited('assignment.interval.ms'),
     standbyReplicas: {
       value: number('num.standby.replicas'),
-      least: 0,
-      most: number('max.standby.replicas'),
+      min: 0,
+      max: number('max.standby.replicas'),
     },
     initialRebalanceDelayMs: number('initial.rebalance.delay.ms'),
     maxSize: number('max.size'),

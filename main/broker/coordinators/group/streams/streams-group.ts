@@ -129,7 +129,7 @@ export class StreamsGroup {
   }
 
   /** Returns the topic partitions that these tasks read. */
-  readBy(tasks: TaskSet | TaskEpochs): { topic: string; partition: number }[] {
+  inputPartitionsOf(tasks: TaskSet | TaskEpochs): { topic: string; partition: number }[] {
     return [...tasks].flatMap(([id, numbers]) => {
       const topics = this.topology === null ? [] : subtopologyInputTopics(this.topology, id);
       return topics.flatMap((topic) => [...numbers.keys()].map((partition) => ({ topic, partition })));

@@ -48,7 +48,7 @@ class Member {
     this.memberId = memberId;
   }
 
-  async ask(request: Request): Promise<StreamsHeartbeatOutcome> {
+  async send(request: Request): Promise<StreamsHeartbeatOutcome> {
     const { streams } = this.#harness.coordinator;
     if (streams === null) throw new Error('the coordinator has shut down');
     const none = { activeTasks: null, standbyTasks: null, warmupTasks: null };
@@ -78,13 +78,13 @@ class Member {
     this.tasks = [];
     const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const first = { rebalanceTimeoutMs: 60_000, processId: this.memberId, topology: counting, ...nothing };
-    return this.#take((await this.ask({ ...first, ...request })).response);
+    return this.#take((await this.send({ ...first, ...request })).response);
   }
 
   async beat(request: Request = {}): Promise<Response> {
     const activeTasks = this.tasks.length === 0 ? [] : [{ subtopologyId: '0', partitions: [...this.tasks] }];
     const owned = { activeTasks, standbyTasks: [], warmupTasks: [] };
-    return this.#take((await this.ask({ ...owned, ...request })).response);
+    return this.#take((await this.send({ ...owned, ...request })).response);
   }
 
   #take(response: Response): Response {
@@ -182,7 +182,7 @@ describe('topologies', () => {
     const a = new Member(harness, 'a');
     const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const first = { rebalanceTimeoutMs: 60_000, processId: 'a', topology: stateful, ...nothing };
-    const { response, missingTopics } = await a.ask(first);
+    const { response, missingTopics } = await a.send(first);
     expect(missingTopics).toMatchObject([{ name: 'app-changelog', partitions: 2, replicationFactor: 1 }]);
     expect(response.status).toEqual([{ statusCode: 3, statusDetail: 'Internal topics are missing: app-changelog' }]);
     expect(await stateOf(harness)).toBe('NotReady');
@@ -218,7 +218,7 @@ it('a restarted application sees partitions that were added while it was stopped
   await a.join();
   for (let beats = 0; beats < 3; beats++) await a.beat();
   expect(a.tasks).toEqual([0, 1]);
-  await a.ask({ memberEpoch: -1 });
+  await a.send({ memberEpoch: -1 });
   harness.createTopics({ words: 4 });
   await a.join();
   expect(a.tasks).toEqual([0, 1, 2, 3]);
@@ -242,7 +242,7 @@ describe('a departing member', () => {
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
-    expect((await b.ask({ memberEpoch: -1 })).response).toEqual({ memberId: 'b', memberEpoch: -1, status: [] });
+    expect((await b.send({ memberEpoch: -1 })).response).toEqual({ memberId: 'b', memberEpoch: -1, status: [] });
     await a.beat();
     expect(a.tasks).toEqual([0, 1, 2, 3]);
   });
@@ -275,7 +275,7 @@ describe('a departing member', () => {
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
-    await b.ask({ memberEpoch: -1, shutdownApplication: true });
+    await b.send({ memberEpoch: -1, shutdownApplication: true });
     expect((await a.beat()).status).toEqual([
       {
         statusCode: 4,
@@ -355,8 +355,8 @@ it('a new coordinator restores members, tasks and topology from the log', async 
     { memberId: 'a', userEndpoint: { host: 'here', port: 7070 } },
     { memberId: 'b', userEndpoint: null },
   ]);
-  await a.ask({ memberEpoch: -1 });
-  await b.ask({ memberEpoch: -1 });
+  await a.send({ memberEpoch: -1 });
+  await b.send({ memberEpoch: -1 });
   const { results } = await harness.settle(harness.coordinator.deleteGroups(['app']));
   expect(results).toMatchObject([{ groupId: 'app', errorCode: ErrorCode.NONE }]);
   await harness.failOver();
@@ -384,7 +384,7 @@ it.each(Array.from({ length: 20 }, (_, seed) => seed))(
         await newcomer.join();
         alive.set(newcomer.memberId, newcomer);
       } else if (roll < 0.2) {
-        await member.ask({ memberEpoch: -1 });
+        await member.send({ memberEpoch: -1 });
         alive.delete(member.memberId);
       } else if (roll < 0.25) await harness.failOver();
       else {
