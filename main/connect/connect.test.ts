@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { getTestCertificates } from '../../tests/support/certificates.ts';
 import {
   FakeConnectWorker,
-  recordedPassword,
+  recordedConnectorPassword,
   type RecordedConnectorStatus,
 } from '../../tests/support/connect/recorded-worker.ts';
 import { findRecordedExchange } from '../../tests/support/connect/recordings.ts';
@@ -182,12 +182,17 @@ describe('passwords', () => {
   const validateRoute = 'PUT /connector-plugins/demo.DemoSource/config/validate';
 
   test('a password appears in no config, trace or error', async () => {
-    Object.assign(worker.connector('db').status.tasks[1] ?? {}, { trace: `Login with ${recordedPassword} failed` });
+    Object.assign(worker.connector('db').status.tasks[1] ?? {}, {
+      trace: `Login with ${recordedConnectorPassword} failed`,
+    });
     const details = await describeConnector('db');
     expect(details.config).toMatchObject({ 'db.password': '[hidden]', topic: 'rows' });
     expect(details.connector.reason).toBe('Login with [hidden] failed');
-    expect(JSON.stringify([details, await open()['connect.list']({})])).not.toContain(recordedPassword);
-    worker.override('PATCH /connectors/db/config', { status: 400, body: { message: `bad ${recordedPassword}` } });
+    expect(JSON.stringify([details, await open()['connect.list']({})])).not.toContain(recordedConnectorPassword);
+    worker.override('PATCH /connectors/db/config', {
+      status: 400,
+      body: { message: `bad ${recordedConnectorPassword}` },
+    });
     await expect(open()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow('bad [hidden]');
   });
 
@@ -243,7 +248,10 @@ describe('passwords', () => {
   test('an update keeps the stored password on a worker that does not support PATCH', async () => {
     worker.override('PATCH /connectors/db/config', findRecordedExchange('wrong method'));
     await open()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
-    expect(worker.connector('db').info.config).toMatchObject({ topic: 'orders', 'db.password': recordedPassword });
+    expect(worker.connector('db').info.config).toMatchObject({
+      topic: 'orders',
+      'db.password': recordedConnectorPassword,
+    });
   });
 
   test('validation uses the stored password in place of its mask', async () => {
@@ -251,8 +259,8 @@ describe('passwords', () => {
       config: { ...source, 'db.password': '[hidden]' },
       existing: 'db',
     });
-    expect(worker.requests.at(-1)?.body).toContain(recordedPassword);
-    expect(JSON.stringify(result)).not.toContain(recordedPassword);
+    expect(worker.requests.at(-1)?.body).toContain(recordedConnectorPassword);
+    expect(JSON.stringify(result)).not.toContain(recordedConnectorPassword);
   });
 
   test('validation does not reveal what a placeholder resolves to', async () => {

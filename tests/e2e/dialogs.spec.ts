@@ -4,7 +4,7 @@
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { FixtureRefusal } from '../../renderer/dev/fixture-world.ts';
-import { countFrames } from '../support/count-frames.ts';
+import { countWebSocketFrames } from '../support/count-frames.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (place: string) => Promise<void> }>({
   server: async ({}, use) => {
@@ -86,7 +86,7 @@ test('submitting the Create dialog again after a failed start reuses the cluster
 });
 
 test('the Delete records dialog does not request offsets again when cluster updates arrive', async ({ page, open }) => {
-  const seen = countFrames(page, '"topic.offsetsAt"');
+  const seen = countWebSocketFrames(page, '"topic.offsetsAt"');
   await open('#/topics/orders');
   await page.getByRole('button', { name: 'Actions for topic orders' }).click();
   await page.getByRole('menuitem', { name: 'Delete records…' }).click();
@@ -101,7 +101,7 @@ test('the Add partitions dialog keeps the typed count when the topic is updated'
   const orders = { topic: 'orders', topicId: 'orders', internal: false, partitionCount: 6, replicationFactor: 3 };
   const tick = server.cluster.tick.bind(server.cluster);
   server.cluster.tick = (stepMs) => ({ ...tick(stepMs), topics: [orders] });
-  const seen = countFrames(page, '"topic.addPartitions"');
+  const seen = countWebSocketFrames(page, '"topic.addPartitions"');
   await open('#/topics/orders');
   await page.getByRole('button', { name: 'Actions for topic orders' }).click();
   await page.getByRole('menuitem', { name: 'Add partitions…' }).click();
@@ -117,7 +117,7 @@ test('the partition page shows which records an unclean election may lose, befor
   open,
   server,
 }) => {
-  const seen = countFrames(page, '"topic.electLeaders"');
+  const seen = countWebSocketFrames(page, '"topic.electLeaders"');
   for (const brokerId of [1, 2, 3]) await server.cluster.request('broker.kill', { brokerId });
   await open('#/topics/orders/0');
   await page.getByRole('button', { name: 'Actions for orders-0' }).click();
@@ -157,8 +157,8 @@ test('text typed in the command palette that matches no command starts a message
   page,
   open,
 }) => {
-  const kills = countFrames(page, '"broker.kill"');
-  const searches = countFrames(page, '"text":"customer-911"');
+  const kills = countWebSocketFrames(page, '"broker.kill"');
+  const searches = countWebSocketFrames(page, '"text":"customer-911"');
   await open('#/topics/payments');
   await page.keyboard.press('Control+k');
   const options = page.getByRole('dialog').getByRole('option');

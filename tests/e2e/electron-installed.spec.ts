@@ -8,14 +8,14 @@ import { chromium, expect, test } from '@playwright/test';
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { electronArguments } from '../support/electron-double/launch.ts';
-import { packExecutable } from '../support/packaged-app.ts';
+import { packageAppWithElectron } from '../support/packaged-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 test('the packaged app shows its cluster, kills and restarts a broker, and shuts down cleanly', async () => {
   const temporary = createTemporaryDirectory();
   const executable =
     process.env['HIGHWATER_INSTALLED_APP'] ??
-    (await packExecutable(dirname(findElectronBinary() ?? ''), temporary.path));
+    (await packageAppWithElectron(dirname(findElectronBinary() ?? ''), temporary.path));
   const args = [...electronArguments, '--remote-debugging-port=0', '--cluster-port=0'];
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
   const child = spawn(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble } from '../support/electron-double/launch.ts';
-import { packApp } from '../support/packaged-app.ts';
+import { packageAppWithStubElectron } from '../support/packaged-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 test.setTimeout(180_000);
@@ -30,7 +30,7 @@ const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli
 test('the packaged app contains only the required files, and starts a cluster @extended', async () => {
   const temporary = createTemporaryDirectory();
   try {
-    const packaged = await packApp(temporary.path);
+    const packaged = await packageAppWithStubElectron(temporary.path);
     const all = [...packaged.packed, ...packaged.unpacked];
     expect(all).toEqual(expect.arrayContaining(wanted));
     expect(packaged.unpacked).toEqual(expect.arrayContaining(wantedUnpacked));

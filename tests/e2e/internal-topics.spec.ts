@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { countFrames } from '../support/count-frames.ts';
+import { countWebSocketFrames } from '../support/count-frames.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
@@ -14,7 +14,7 @@ test('the _schemas topic is never selected by default, and writing to it require
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 1, 1);
-    const produced = countFrames(page, '"messages.produce"');
+    const produced = countWebSocketFrames(page, '"messages.produce"');
 
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/topics`);
     await expect(page.getByRole('row', { name: /invoices/ })).toBeVisible();

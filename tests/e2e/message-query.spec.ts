@@ -3,7 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
-import { countFrames } from '../support/count-frames.ts';
+import { countWebSocketFrames } from '../support/count-frames.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 
 test('the live message list does not restart its query when the cluster updates or a row is selected', async ({
@@ -13,8 +13,8 @@ test('the live message list does not restart its query when the cluster updates 
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   try {
     await createTopic(kafka, 'orders', 1, 1);
-    const starts = countFrames(page, '"messages.positions"');
-    const reads = countFrames(page, '"messages.read"');
+    const starts = countWebSocketFrames(page, '"messages.positions"');
+    const reads = countWebSocketFrames(page, '"messages.read"');
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders?from=live`);
     await expect.poll(() => reads.sent).toBeGreaterThan(0);
     const producer = await connectDurableProducer(kafka);

@@ -1,7 +1,7 @@
 // Stores the results of `npm run probes` as one JSON line per finished run, and formats the table that summarizes them.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { services, type Service } from './services.ts';
+import { services, type ProbedService } from './services.ts';
 
 /**
  * The result of a probe or drill command. `error` means that the command reported no result, for example after a usage
@@ -9,7 +9,7 @@ import { services, type Service } from './services.ts';
  */
 export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
 
-export type Run = {
+export type CampaignRun = {
   readonly service: string;
   /**
    * The kind of run:
@@ -23,7 +23,7 @@ export type Run = {
   readonly number: number;
 };
 
-export type Observation = {
+export type RunObservation = {
   readonly verdict: Verdict;
   /** A one-line summary of the result, such as the probe's findings or an error message. */
   readonly detail: string;
@@ -31,9 +31,9 @@ export type Observation = {
   readonly wrong: string | null;
 };
 
-export type RunResult = Run & Observation & { readonly seconds: number; readonly commit: string };
+export type RunResult = CampaignRun & RunObservation & { readonly seconds: number; readonly commit: string };
 
-export function isSameRun(one: Run, other: Run): boolean {
+export function isSameRun(one: CampaignRun, other: CampaignRun): boolean {
   return (['service', 'kind', 'isLoaded', 'number'] as const).every((key) => one[key] === other[key]);
 }
 
@@ -50,7 +50,7 @@ export function appendResult(file: string, result: RunResult): void {
  * Returns an explanation if a probe's verdict is `error` or contradicts the service's known behavior (`truth`).
  * Otherwise returns null. An `undecided` verdict never counts as wrong.
  */
-export function findWrongVerdict(truth: Service['truth'], verdict: Verdict): string | null {
+export function findWrongVerdict(truth: ProbedService['truth'], verdict: Verdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';
   const right = { sound: 'passed', weak: 'broken', untestable: 'undecided' }[truth];
   return verdict === right || verdict === 'undecided' ? null : `the service is ${truth}, but was called ${verdict}`;
@@ -65,7 +65,7 @@ const table = (head: readonly string[], rows: readonly string[]): string =>
 const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'fixed, it passes'];
 
 function verdictCells(results: readonly RunResult[]): (string | number)[] {
-  const ofKind = (kind: Run['kind']): RunResult[] => results.filter((each) => each.kind === kind);
+  const ofKind = (kind: CampaignRun['kind']): RunResult[] => results.filter((each) => each.kind === kind);
   const probes = ofKind('probe');
   const wrong = probes.filter((each) => each.wrong !== null).length;
   const share = (runs: readonly RunResult[], verdict: Verdict): string =>

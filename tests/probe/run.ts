@@ -12,8 +12,15 @@ import { MissingPrerequisiteError, runCommand } from '../compatibility/clients.t
 import { writeReportResults } from '../support/reports.ts';
 import { startPostgres, type PostgresServer } from './postgres.ts';
 import { buildProgram } from './programs.ts';
-import { appendResult, formatResults, isSameRun, readResults, type Observation, type Run } from './results.ts';
-import { findService, services, type Service } from './services.ts';
+import {
+  appendResult,
+  formatResults,
+  isSameRun,
+  readResults,
+  type RunObservation,
+  type CampaignRun,
+} from './results.ts';
+import { findService, services, type ProbedService } from './services.ts';
 import { findSavedDrill, runDrill, runProbe, type PreparedService } from './trials.ts';
 
 const { values } = parseArgs({
@@ -29,14 +36,14 @@ const { values } = parseArgs({
   },
 });
 
-function wholeNumber(option: string, text: string, least: number): number {
+function parseIntegerOption(option: string, text: string, least: number): number {
   if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
   throw new Error(`--${option} must be a whole number from ${least}, not "${text}"`);
 }
 
-const runs = wholeNumber('runs', values.runs, 0);
-const drills = wholeNumber('drills', values.drills ?? values.runs, 0);
-const parallel = wholeNumber('parallel', values.parallel, 1);
+const runs = parseIntegerOption('runs', values.runs, 0);
+const drills = parseIntegerOption('drills', values.drills ?? values.runs, 0);
+const parallel = parseIntegerOption('parallel', values.parallel, 1);
 const isLoaded = values.load;
 const install = { cache: resolve(values.cache), kafkaLibs: null, schemaRegistry: null };
 const resultsDirectory = resolve(values.results ?? join(install.cache, 'probe', 'results'));
@@ -55,7 +62,7 @@ const prepared = new Map<string, PreparedService>();
 const commands = new Map<string, readonly string[]>();
 const servers: { postgres: PostgresServer | null } = { postgres: null };
 
-async function prepare(service: Service): Promise<void> {
+async function prepare(service: ProbedService): Promise<void> {
   for (const each of [service, ...(service.fixedBy === undefined ? [] : [findService(service.fixedBy)])]) {
     commands.set(each.name, [...(await buildProgram(each.program, install)), ...each.args]);
   }
@@ -66,7 +73,7 @@ async function prepare(service: Service): Promise<void> {
   prepared.set(service.name, { service, command: commands.get(service.name) ?? [], directory, env });
 }
 
-type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
+type Job = { readonly run: CampaignRun; readonly start: () => Promise<RunObservation> };
 
 /**
  * Lists the runs to perform for a service. If a probe has already found the service's known defect, the list also
@@ -75,7 +82,11 @@ type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
 function listJobs(own: PreparedService): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
   const { signal } = stopping;
-  const series = (kind: Run['kind'], length: number, start: (run: Run) => Promise<Observation>): Job[] =>
+  const series = (
+    kind: CampaignRun['kind'],
+    length: number,
+    start: (run: CampaignRun) => Promise<RunObservation>,
+  ): Job[] =>
     Array.from({ length }, (_, index) => {
       const run = { service: name, kind, isLoaded, number: index + 1 };
       return { run, start: () => start(run) };
@@ -87,7 +98,7 @@ function listJobs(own: PreparedService): Job[] {
   if (truth !== 'weak' || broken.length === 0) return probes;
   const saved = broken.map((probe) => findSavedDrill(own, probe)).find((file) => file !== null) ?? null;
   if (saved === null) {
-    const missing: Observation = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
+    const missing: RunObservation = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
     return [...probes, ...series('drill', Math.min(drills, 1), () => Promise.resolve(missing))];
   }
   const fixed = fixedBy === undefined ? null : { service: findService(fixedBy), command: commands.get(fixedBy) ?? [] };

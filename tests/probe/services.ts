@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { programsDirectory, type ProgramName } from './programs.ts';
 
-export type Service = {
+export type ProbedService = {
   readonly name: string;
   readonly program: ProgramName;
   readonly args: readonly string[];
@@ -36,9 +36,9 @@ export type Service = {
  * A placeholder for use in a service's environment variables. The campaign replaces it with one free port, which all
  * instances of the service share.
  */
-export const fixedPort = '{fixed port}';
+export const fixedPortPlaceholder = '{fixed port}';
 
-type Details = Partial<Pick<Service, 'env' | 'options' | 'fixedBy' | 'cause' | 'prints' | 'runsMin'>>;
+type Details = Partial<Pick<ProbedService, 'env' | 'options' | 'fixedBy' | 'cause' | 'prints' | 'runsMin'>>;
 
 const topics = ['--in', 'orders', '--out', 'invoices'];
 const exactlyOnce = ['--expect', 'exactly-once'];
@@ -62,13 +62,13 @@ const http = [
  * program and arguments, and a description.
  */
 const define =
-  (truth: Service['truth']) =>
+  (truth: ProbedService['truth']) =>
   (
     name: string,
     [program, ...args]: readonly [ProgramName, ...string[]],
     about: string,
     details: Details = {},
-  ): Service => ({
+  ): ProbedService => ({
     name,
     program,
     args,
@@ -81,7 +81,7 @@ const [sound, weak, untestable] = [define('sound'), define('weak'), define('unte
 const commitsFirst = (fixedBy: string): Details => ({ fixedBy, cause: 'commits-first' });
 const profile = (name: string): string => `--spring.profiles.active=${name}`;
 
-const pythonServices: readonly Service[] = [
+const pythonServices: readonly ProbedService[] = [
   sound('python-plain', ['python', 'plain'], 'writes, then commits; exits on a failed write'),
   sound('python-slow-start', ['python', 'plain'], 'takes 18 s to start', { options: killed, env: { START_S: '18' } }),
   sound('python-slow-work', ['python', 'plain'], 'takes 1 s per record', { env: { WORK_S: '1' } }),
@@ -107,7 +107,7 @@ const pythonServices: readonly Service[] = [
   ),
   untestable('python-fixed-port', ['python', 'plain'], 'cannot start a second instance', {
     options: only('second instance'),
-    env: { HTTP_PORT: fixedPort },
+    env: { HTTP_PORT: fixedPortPlaceholder },
   }),
   sound('python-start-script', ['start-script'], 'has a background child and exits every 7 s', {
     options: only('all its writes'),
@@ -130,7 +130,7 @@ const pythonServices: readonly Service[] = [
   sound('kafka-python-after', ['kafka-python', 'after'], 'writes, then commits'),
 ];
 
-const postgresServices: readonly Service[] = [
+const postgresServices: readonly ProbedService[] = [
   sound('postgres-upsert', ['postgres', 'upsert'], 'upserts a row with a UUID, then commits', {
     options: [...postgres, ...exactlyOnce, '--ids', 'uuid'],
   }),
@@ -149,7 +149,7 @@ const postgresServices: readonly Service[] = [
   }),
 ];
 
-const goServices: readonly Service[] = [
+const goServices: readonly ProbedService[] = [
   sound('go-after', ['franz-go', 'after'], 'writes, then commits; exits on a failed write'),
   weak('go-before', ['franz-go', 'before'], 'commits, then writes', commitsFirst('go-after')),
   weak('go-acks1', ['franz-go', 'acks1'], 'writes with acks=1', { fixedBy: 'go-after' }),
@@ -177,7 +177,7 @@ const goServices: readonly Service[] = [
   }),
 ];
 
-const nodeServices: readonly Service[] = [
+const nodeServices: readonly ProbedService[] = [
   sound('node-http', ['node', 'http', '{port}'], 'an HTTP endpoint that responds after writing', { options: http }),
   weak('node-http-early', ['node', 'http-early', '{port}'], 'an HTTP endpoint that responds before writing', {
     options: http,
@@ -213,7 +213,7 @@ const nodeServices: readonly Service[] = [
   }),
 ];
 
-const javaServices: readonly Service[] = [
+const javaServices: readonly ProbedService[] = [
   sound('spring-sync', ['spring', profile('sync')], 'a listener that waits for its send'),
   weak('spring-async', ['spring', profile('async')], 'a listener that does not wait for its send', {
     fixedBy: 'spring-sync',
@@ -250,7 +250,7 @@ const javaServices: readonly Service[] = [
   ),
 ];
 
-export const services: readonly Service[] = [
+export const services: readonly ProbedService[] = [
   ...goServices,
   ...nodeServices,
   ...pythonServices,
@@ -263,7 +263,7 @@ export const services: readonly Service[] = [
   }),
 ];
 
-export function findService(name: string): Service {
+export function findService(name: string): ProbedService {
   const found = services.find((each) => each.name === name);
   if (found === undefined) throw new Error(`there is no service ${name}`);
   return found;

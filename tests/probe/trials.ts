@@ -11,11 +11,11 @@ import type { DrillVerdict } from '../../main/contract/drill-views.ts';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { cliPath } from '../support/cluster.ts';
 import { findFreePort } from './postgres.ts';
-import { findWrongVerdict, type Observation, type Run, type Verdict } from './results.ts';
-import { fixedPort, type Service } from './services.ts';
+import { findWrongVerdict, type RunObservation, type CampaignRun, type Verdict } from './results.ts';
+import { fixedPortPlaceholder, type ProbedService } from './services.ts';
 
 export type PreparedService = {
-  readonly service: Service;
+  readonly service: ProbedService;
   readonly command: readonly string[];
   /** The working directory for all runs of the service. It holds their output and saved drills. */
   readonly directory: string;
@@ -34,28 +34,28 @@ type SavedDrill = { programs: Record<string, { command: readonly string[]; env?:
 const verdictsByExitCode: Readonly<Record<number, Verdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
 /** A probe or drill that runs longer than this is killed. */
 const runMsMax = 60 * 60_000;
-const exitPatienceMs = 10_000;
+const exitGraceMs = 10_000;
 
-const fileOf = ({ directory }: PreparedService, { kind, isLoaded, number }: Run, extension: string): string =>
+const fileOf = ({ directory }: PreparedService, { kind, isLoaded, number }: CampaignRun, extension: string): string =>
   join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
 
 /** Returns the path of the drill file that a probe saved, or null if it saved none. */
-export function findSavedDrill(prepared: PreparedService, probe: Run): string | null {
+export function findSavedDrill(prepared: PreparedService, probe: CampaignRun): string | null {
   const file = fileOf(prepared, probe, 'yaml');
   return existsSync(file) ? file : null;
 }
 
 export async function runProbe(
   prepared: PreparedService,
-  run: Run,
+  run: CampaignRun,
   duration: string | undefined,
   signal: AbortSignal,
-): Promise<Observation> {
+): Promise<RunObservation> {
   const { service, command } = prepared;
   const port = String(await findFreePort());
   const env = Object.entries(service.env ?? {}).flatMap(([name, value]) => [
     '--env',
-    `${name}=${value.replace(fixedPort, port)}`,
+    `${name}=${value.replace(fixedPortPlaceholder, port)}`,
   ]);
   const limit = duration === undefined ? [] : ['--for', duration];
   const options = [...service.options, ...env, ...limit, '--save', fileOf(prepared, run, 'yaml'), '--json'];
@@ -92,11 +92,11 @@ export async function runProbe(
  */
 export async function runDrill(
   prepared: PreparedService,
-  run: Run,
+  run: CampaignRun,
   saved: string,
   fixed: Pick<PreparedService, 'service' | 'command'> | null,
   signal: AbortSignal,
-): Promise<Observation> {
+): Promise<RunObservation> {
   const file = fixed === null ? saved : join(prepared.directory, 'fixed.yaml');
   if (fixed !== null) {
     const drill = parse(readFileSync(saved, 'utf8')) as SavedDrill;
@@ -129,7 +129,7 @@ const firstLine = (text: string): string => text.trim().split('\n')[0] ?? '';
 
 async function runHighwater(
   prepared: PreparedService,
-  run: Run,
+  run: CampaignRun,
   args: readonly string[],
   signal: AbortSignal,
 ): Promise<Finished> {
@@ -163,7 +163,7 @@ async function runHighwater(
  */
 async function countSurvivors(directory: string, earlier: readonly string[]): Promise<number> {
   const count = (): number => listProcessesIn(directory).filter((pid) => !earlier.includes(pid)).length;
-  const deadlineMs = performance.now() + exitPatienceMs;
+  const deadlineMs = performance.now() + exitGraceMs;
   while (count() > 0 && performance.now() < deadlineMs) await pause(200);
   return count();
 }

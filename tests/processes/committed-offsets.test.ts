@@ -57,9 +57,9 @@ class GroupClient {
     const client = await RawClient.connect(address).catch(() => null);
     if (client === null) return null;
     const request = { keyType: 0, coordinatorKeys: [this.groupId] };
-    const answer = await client.ask(findCoordinatorApi, 4, request).catch(() => null);
+    const response = await client.ask(findCoordinatorApi, 4, request).catch(() => null);
     client.close();
-    const found = answer?.coordinators[0];
+    const found = response?.coordinators[0];
     if (found?.errorCode !== ErrorCode.NONE) return null;
     return { nodeId: found.nodeId, address: `${found.host}:${found.port}` };
   }
@@ -90,8 +90,8 @@ class GroupClient {
       const client = await this.connect();
       const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: '' }];
       const request = { groupId: this.groupId, topics: [{ name: topic, partitions }] };
-      const answer = await withTimeout(client.ask(offsetCommitApi, 8, request).catch(() => null));
-      if (answer?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE) {
+      const response = await withTimeout(client.ask(offsetCommitApi, 8, request).catch(() => null));
+      if (response?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE) {
         this.acknowledged = offset;
         return;
       }
@@ -104,9 +104,9 @@ class GroupClient {
   async fetchFrom(client: RawClient, requireStable: boolean): Promise<number | null> {
     const least = this.acknowledged;
     const request = { groupId: this.groupId, topics: [{ name: topic, partitionIndexes: [0] }], requireStable };
-    const answer = await client.ask(offsetFetchApi, 7, request).catch(() => null);
-    if (answer?.errorCode !== ErrorCode.NONE) return null;
-    const shown = answer.topics[0]?.partitions[0]?.committedOffset ?? -2;
+    const response = await client.ask(offsetFetchApi, 7, request).catch(() => null);
+    if (response?.errorCode !== ErrorCode.NONE) return null;
+    const shown = response.topics[0]?.partitions[0]?.committedOffset ?? -2;
     if (shown < least) this.problems.push(`${this.groupId}: ${shown} shown after ${least} was acknowledged`);
     return shown;
   }
@@ -123,8 +123,8 @@ function pause(): Promise<void> {
 }
 
 /** Resolves with the response, or with null after 1.5 seconds, since a frozen broker never responds. */
-function withTimeout<T>(answer: Promise<T>): Promise<T | null> {
-  return Promise.race([answer, new Promise<null>((resolve) => setTimeout(() => resolve(null), 1500))]);
+function withTimeout<T>(response: Promise<T>): Promise<T | null> {
+  return Promise.race([response, new Promise<null>((resolve) => setTimeout(() => resolve(null), 1500))]);
 }
 
 /** Starts clients that keep committing and fetching offsets in all groups until `stop` is called. */
@@ -184,9 +184,9 @@ test('a coordinator that resumes after a freeze returns no stale offset', async 
     await cluster.broker('pause', victim);
     for (let count = 0; count < 5; count++) await group.commit();
     // Send the request while the broker is frozen, so that it is the first thing the broker handles on resuming.
-    const answer = group.fetchFrom(old, round % 2 === 0);
+    const response = group.fetchFrom(old, round % 2 === 0);
     await cluster.broker('resume', victim);
-    await answer;
+    await response;
     problems.push(...group.problems);
     old.close();
   }

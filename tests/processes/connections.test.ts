@@ -16,17 +16,17 @@ import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kaf
 const password = 'pa,ss=w"ord';
 const topic = 'orders';
 const directory = createTemporaryDirectory();
-let theirs: TestCluster;
+let externalCluster: TestCluster;
 let connected: ExternalCluster;
 let endPage: () => void;
 
 function settings(changes: Partial<ExternalSettings> = {}): ExternalSettings {
   return {
-    bootstrap: theirs.ready.securedBootstrap ?? '',
+    bootstrap: externalCluster.ready.securedBootstrap ?? '',
     protocol: 'SASL_SSL',
     mechanism: 'SCRAM-SHA-512',
     user: 'alice',
-    authority: readFileSync(join(theirs.ready.dataDir, 'highwater', 'tls', 'ca.pem'), 'utf8'),
+    authority: readFileSync(join(externalCluster.ready.dataDir, 'highwater', 'tls', 'ca.pem'), 'utf8'),
     certificate: null,
     environment: 'test',
     readOnly: false,
@@ -44,8 +44,8 @@ async function view(): Promise<ClusterView> {
 }
 
 beforeAll(async () => {
-  theirs = await TestCluster.up('--ephemeral', '--tls', '--user', `alice:${password}`);
-  await createTopic(createKafkaJsClient(theirs.ready.bootstrap), topic, 3);
+  externalCluster = await TestCluster.up('--ephemeral', '--tls', '--user', `alice:${password}`);
+  await createTopic(createKafkaJsClient(externalCluster.ready.bootstrap), topic, 3);
   connected = await open();
   // Subscribe as an open page would, so that the cluster is polled frequently.
   endPage = connected.api().subscribe('cluster.delta', () => undefined);
@@ -54,13 +54,18 @@ beforeAll(async () => {
 afterAll(async () => {
   endPage();
   await connected.stop();
-  await theirs.down();
+  await externalCluster.down();
   directory.remove();
 });
 
 test('the view of an external cluster shows its brokers, quorum and partitions, but no process details', async () => {
   const seen = await view();
-  expect(seen).toMatchObject({ clusterId: theirs.ready.clusterId, state: 'ready', dataDir: null, profile: null });
+  expect(seen).toMatchObject({
+    clusterId: externalCluster.ready.clusterId,
+    state: 'ready',
+    dataDir: null,
+    profile: null,
+  });
   expect(seen.external?.gaps).toEqual([]);
   expect(seen.brokers).toHaveLength(3);
   for (const broker of seen.brokers) {
@@ -90,9 +95,9 @@ test('produced records are visible to other clients and advance the high waterma
   };
   const { baseOffset } = await handlers['messages.produce']({ ...record, count: 5 });
   expect(baseOffset).toBe(0);
-  expect((await readAllRecords(createKafkaJsClient(theirs.ready.bootstrap), topic)).map((each) => each.value)).toEqual(
-    Array(5).fill('from afar'),
-  );
+  expect(
+    (await readAllRecords(createKafkaJsClient(externalCluster.ready.bootstrap), topic)).map((each) => each.value),
+  ).toEqual(Array(5).fill('from afar'));
   await eventually('the end that readers see has moved', async () => {
     const partition = (await view()).partitions.find((each) => each.topic === topic && each.partition === 1);
     return partition?.highWatermark === 5 && partition.logStartOffset === 0;
@@ -101,7 +106,7 @@ test('produced records are visible to other clients and advance the high waterma
 
 test('an external group is shown with its lag, and its offsets can be reset after a preview', async () => {
   const { handlers } = connected.api();
-  const consumer = createKafkaJsClient(theirs.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
+  const consumer = createKafkaJsClient(externalCluster.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
   await consumer.connect();
   await consumer.subscribe({ topic, fromBeginning: true });
   await consumer.run({ eachMessage: () => Promise.resolve() });
@@ -124,7 +129,7 @@ test('an external group is shown with its lag, and its offsets can be reset afte
 });
 
 test('detects a broker failure, the resulting elections and ISR changes, and the broker’s return', async () => {
-  await theirs.broker('kill', 1);
+  await externalCluster.broker('kill', 1);
   const kinds = async (): Promise<readonly string[]> => (await view()).events.map(({ entry }) => entry.kind);
   await eventually('it is gone, and its partitions have other leaders', async () => {
     const { brokers, partitions } = await view();
@@ -136,7 +141,7 @@ test('detects a broker failure, the resulting elections and ISR changes, and the
     expect.arrayContaining(['broker.fenced', 'partition.leaderElected', 'partition.isrShrunk']),
   );
   expect((await view()).events.every(({ source }) => source === 'observer')).toBe(true);
-  await theirs.broker('start', 1);
+  await externalCluster.broker('start', 1);
   await eventually('it is back in sync', async () =>
     (await view()).partitions.every(({ inSyncReplicas }) => inSyncReplicas.length === 3),
   );
@@ -162,9 +167,9 @@ test('a read-only connection allows reads and refuses changes', async () => {
 });
 
 test('schema changes are refused if the registry connection is read-only, but topic changes are still allowed', async () => {
-  const asked: string[] = [];
+  const registryRequests: string[] = [];
   const server = createServer((request, response) => {
-    asked.push(`${request.method} ${request.url}`);
+    registryRequests.push(`${request.method} ${request.url}`);
     response.end('[]');
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -179,7 +184,7 @@ test('schema changes are refused if the registry connection is read-only, but to
       async () => handlers['schemas.delete']({ subject: 'orders-value' }),
     ])
       await expect(change()).rejects.toMatchObject({ code: 'READ_ONLY' });
-    expect(asked).toEqual([]);
+    expect(registryRequests).toEqual([]);
     expect((await handlers['schemas.list']({})).subjects).toEqual([]);
     await handlers['topic.alterConfigs']({ topic, set: { 'retention.ms': '3600000' }, unset: [], validateOnly: true });
   } finally {

@@ -27,7 +27,7 @@ afterEach(async () => {
  * Holds back one controller response after another until `isDone` returns true. Adds the delayed and dropped responses
  * to `counts`.
  */
-async function holdAnswers(
+async function holdResponses(
   dataDir: string,
   controller: number,
   counts: { late: number; lost: number },
@@ -81,7 +81,7 @@ test('a forwarded admin request is not retried: the client gets its true outcome
   );
   let isDone = false;
   const counts = { late: 0, lost: 0 };
-  const trouble = holdAnswers(ready.dataDir, controller, counts, () => isDone);
+  const trouble = holdResponses(ready.dataDir, controller, counts, () => isDone);
   const admins: TopicAdminWorkload[] = [];
   // Keep sending rounds of requests until more than five responses have been delayed. On a fast machine, one round is
   // not enough.

@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 
 /** The program gives up if no batch arrives for this long. */
-const patienceMs = 20_000;
+const idleTimeoutMs = 20_000;
 
 function giveUp(error) {
   console.error(error);
@@ -47,7 +47,7 @@ const consumer = kafka.consumer({
 const asMessage = ({ value }) => ({ value: value?.toString() ?? '' });
 
 /** Simulates a crash if the batch contains the number DIE_AT. */
-function perhapsDie(messages) {
+function crashIfRequested(messages) {
   if (messages.some(({ value }) => Number(value) === Number(dieAt))) process.kill(process.pid, 'SIGKILL');
 }
 
@@ -58,7 +58,7 @@ async function copy(messages, offset, partition) {
   if (isExact) {
     const transaction = await producer.transaction();
     await transaction.send({ topic: output, messages: half });
-    perhapsDie(messages);
+    crashIfRequested(messages);
     if (rest.length > 0) await transaction.send({ topic: output, messages: rest });
     await transaction.sendOffsets({
       consumerGroupId: groupId,
@@ -69,13 +69,13 @@ async function copy(messages, offset, partition) {
   }
   if (semantics === 'at-most-once') await consumer.commitOffsets([position]);
   await producer.send({ topic: output, acks: -1, messages: half });
-  perhapsDie(messages);
+  crashIfRequested(messages);
   if (rest.length > 0) await producer.send({ topic: output, acks: -1, messages: rest });
   if (semantics === 'at-least-once') await consumer.commitOffsets([position]);
 }
 
 let doing = 'connecting';
-const patience = setTimeout(() => giveUp(new Error(`nothing for ${patienceMs} ms, while ${doing}`)), patienceMs);
+const idleTimer = setTimeout(() => giveUp(new Error(`nothing for ${idleTimeoutMs} ms, while ${doing}`)), idleTimeoutMs);
 
 /**
  * Returns true if an earlier process has already committed the whole input. Without this check, the program would wait
@@ -112,7 +112,7 @@ async function copyAll() {
       autoCommit: false,
       eachBatchAutoResolve: false,
       eachBatch: async ({ batch, resolveOffset, heartbeat }) => {
-        patience.refresh();
+        idleTimer.refresh();
         doing = `copying ${batch.firstOffset()}..${batch.lastOffset()}`;
         // If copying fails, some of the batch may have been written. Exit, so that the next process resumes from the
         // committed offsets.

@@ -45,11 +45,11 @@ afterAll(async () => {
 });
 
 /** The APIs that this test skips. AddRaftVoter could change the quorum and disturb the other requests. */
-const left: ReadonlySet<number> = new Set([addRaftVoterApi.key]);
+const skippedApis: ReadonlySet<number> = new Set([addRaftVoterApi.key]);
 
 type Bodies = (version: number) => unknown;
 
-const about: ReadonlyMap<number, Bodies> = new Map<number, Bodies>([
+const topicRequestBuilders: ReadonlyMap<number, Bodies> = new Map<number, Bodies>([
   [
     produceApi.key,
     (version) => ({
@@ -123,13 +123,13 @@ test('every advertised API responds in every advertised version', async () => {
   const failures: string[] = [];
   for (const { apiKey, minVersion, maxVersion } of apiKeys) {
     const api = apis.find((each) => each.key === apiKey) as Api | undefined;
-    if (api === undefined || left.has(apiKey)) continue;
+    if (api === undefined || skippedApis.has(apiKey)) continue;
     // Skip versions that the codec does not support. For example, the broker advertises Produce versions 0 to 2 because
     // librdkafka expects them, but rejects such requests.
     for (let version = Math.max(minVersion, api.versions.min); version <= maxVersion; version++) {
       // Skip the empty Produce request: it has acks=0 and gets no response.
       const bodies: unknown[] = apiKey === produceApi.key ? [] : [{ timeoutMs: 1000 }];
-      const special = about.get(apiKey);
+      const special = topicRequestBuilders.get(apiKey);
       if (special !== undefined) bodies.push(special(version));
       for (const body of bodies) {
         const client = await RawClient.connect(address);

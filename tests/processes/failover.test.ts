@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Kafka } from 'kafkajs';
 import { TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
-import { SteadyWriter } from '../support/steady-writer.ts';
+import { ContinuousProducer } from '../support/steady-writer.ts';
 
 const topic = 'payments';
 const partitions = 3;
@@ -34,7 +34,7 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
     (status) => everyIsrFull(status) && status.quorum.leader !== null,
   );
   const producer = await connectDurableProducer(kafka);
-  const writer = new SteadyWriter(producer, topic, partitions, first);
+  const writer = new ContinuousProducer(producer, topic, partitions, first);
   await writer.progress(50);
   const killed = [...new Set(victims(before))];
   const hit = before.partitions.filter((each) => each.topic === topic && killed.includes(each.leader));

@@ -8,7 +8,7 @@ import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const recordCount = 40;
 const words = 60;
-const standstillMsMax = 500;
+const stallMsMax = 500;
 let cluster: TestCluster;
 
 beforeAll(async () => {
@@ -42,16 +42,16 @@ test('the engine stays responsive while an expensive filter runs', async () => {
   };
   let isOver = false;
   const searched = page.request('messages.read', read).finally(() => (isOver = true));
-  let [longestMs, asked] = [0, 0];
+  let [longestMs, requestCount] = [0, 0];
   while (!isOver) {
     const startMs = performance.now();
     await page.request('messages.checkExpression', { expression: 'key == 1' });
     longestMs = Math.max(longestMs, performance.now() - startMs);
-    asked++;
+    requestCount++;
   }
   const { scanned, failed } = await searched;
   page.close();
   expect({ isSearched: scanned > 0, failed }).toEqual({ isSearched: true, failed: 0 });
-  expect(asked).toBeGreaterThan(1);
-  expect(longestMs).toBeLessThan(standstillMsMax);
+  expect(requestCount).toBeGreaterThan(1);
+  expect(longestMs).toBeLessThan(stallMsMax);
 });

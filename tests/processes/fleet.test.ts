@@ -16,7 +16,7 @@ import {
   type ClusterStatusJson,
 } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
-import { SteadyWriter } from '../support/steady-writer.ts';
+import { ContinuousProducer } from '../support/steady-writer.ts';
 
 const topic = 'payments';
 const partitions = 8;
@@ -41,7 +41,7 @@ test('adding and removing brokers under load keeps every acknowledged record in 
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
   const producer = await connectDurableProducer(kafka);
-  const writer = new SteadyWriter(producer, topic, partitions);
+  const writer = new ContinuousProducer(producer, topic, partitions);
   await writer.progress(50);
 
   expect(await brokerCommand('add')).toMatchObject({

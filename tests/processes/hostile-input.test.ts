@@ -47,13 +47,13 @@ function produce(client: RawClient, records: Buffer, topic = 'target') {
       timeoutMs: 5000,
       topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
     })
-    .then((answer) => answer.responses[0]?.partitionResponses[0]);
+    .then((response) => response.responses[0]?.partitionResponses[0]);
 }
 
 async function stillServes(): Promise<void> {
   const client = await RawClient.connect(leader);
-  const answer = await client.ask(metadataApi, 12, { topics: null });
-  expect(answer.brokers.length).toBe(3);
+  const response = await client.ask(metadataApi, 12, { topics: null });
+  expect(response.brokers.length).toBe(3);
   client.close();
 }
 
@@ -94,8 +94,8 @@ test('an unsupported ApiVersions version gets a v0 response with UNSUPPORTED_VER
   expect(frame?.readInt16BE(4)).toBe(ErrorCode.UNSUPPORTED_VERSION);
   expect(frame?.readInt32BE(6)).toBe(1);
   expect([frame?.readInt16BE(10), frame?.readInt16BE(12), frame?.readInt16BE(14)]).toEqual([18, 0, 4]);
-  const answer = await client.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
-  expect(answer.errorCode).toBe(0);
+  const response = await client.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
+  expect(response.errorCode).toBe(0);
   client.close();
 });
 

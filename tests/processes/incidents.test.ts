@@ -33,11 +33,11 @@ test('an incident that cuts a broker off from clients hides the fault until the 
   cleanUps.push(() => engine.stop());
   await engine.start();
   const { handlers, subscribe } = engine.api();
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   let now: DrillProgress | null = null;
-  subscribe('cluster.delta', (delta) => told.push(delta));
+  subscribe('cluster.delta', (delta) => reported.push(delta));
   subscribe('drill.progress', (progress) => {
-    if (!progress.isOver) told.push({ ...progress, onCall: null });
+    if (!progress.isOver) reported.push({ ...progress, onCall: null });
     now = progress;
   });
   const progress = () => now as DrillProgress | null;
@@ -48,9 +48,9 @@ test('an incident that cuts a broker off from clients hides the fault until the 
   await eventually('the producer waits', () => waitsMs() > 1500, 60_000);
   await handlers['incident.notice']({});
   const { view } = await handlers['cluster.snapshot']({});
-  told.push(view, JSON.parse((await runHighwaterCli('status', '--data', dataDir, '--json')).stdout));
+  reported.push(view, JSON.parse((await runHighwaterCli('status', '--data', dataDir, '--json')).stdout));
   expect(view.faults).toEqual([]);
-  expect(JSON.stringify(told)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
+  expect(JSON.stringify(reported)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
   expect(await handlers['fault.clearAll']({})).toEqual({ cleared: 0 });
 
   // All brokers look healthy. The only symptom is a partition that receives no records.

@@ -14,10 +14,10 @@ import { ScenarioClient, type RequestScenario } from '../compatibility/answers/s
 
 const recording = readRecording(resolveRecordingPath());
 
-const placeOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
-const asked = clusterSetups.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
+const setupOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
+const usedSetups = clusterSetups.filter((place) => scenarios.some((scenario) => setupOf(scenario) === place));
 
-describe.each(asked)('a cluster with the setup "%s"', (place) => {
+describe.each(usedSetups)('a cluster with the setup "%s"', (place) => {
   let cluster: BenchmarkCluster;
 
   beforeAll(async () => {
@@ -28,7 +28,7 @@ describe.each(asked)('a cluster with the setup "%s"', (place) => {
     await cluster.stop();
   });
 
-  const chosen = scenarios.filter((scenario) => placeOf(scenario) === place);
+  const chosen = scenarios.filter((scenario) => setupOf(scenario) === place);
   test.each(chosen.map((scenario) => [scenario.name, scenario] as const))(
     'responds like Kafka in the scenario "%s"',
     async (name, scenario) => {

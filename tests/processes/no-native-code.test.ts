@@ -57,13 +57,16 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
     }));
     const records = buildBatch({ compression: codecs[batch % codecs.length] ?? 'none' }, rows);
     const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
-    const answer = await client.ask(produceApi, 9, { acks: -1, timeoutMs: 10_000, topicData });
-    expect(answer.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0, baseOffset: batch * recordCount });
+    const response = await client.ask(produceApi, 9, { acks: -1, timeoutMs: 10_000, topicData });
+    expect(response.responses[0]?.partitionResponses[0]).toMatchObject({
+      errorCode: 0,
+      baseOffset: batch * recordCount,
+    });
   }
   for (let batch = 0; batch < batchCount; batch++) {
     const partitions = [{ partition: 0, fetchOffset: batch * recordCount, partitionMaxBytes: 1 }];
-    const answer = await client.ask(fetchApi, 12, { maxWaitMs: 100, minBytes: 1, topics: [{ topic, partitions }] });
-    const stored = new RecordBatch(answer.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0));
+    const response = await client.ask(fetchApi, 12, { maxWaitMs: 100, minBytes: 1, topics: [{ topic, partitions }] });
+    const stored = new RecordBatch(response.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0));
     expect(stored.compression).toBe(codec);
     const values = [...readBatchRecords(stored)].map(({ value }) => value?.toString());
     expect(values).toEqual(Array.from({ length: recordCount }, (_, index) => valueOf(batch, index)));
@@ -72,7 +75,7 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
 
 test('the broker logs one slowdown warning per missing library', () => {
   const log = readFileSync(`${cluster.ready.dataDir}/highwater/logs/broker-1.log`, 'utf8');
-  const told = [...log.matchAll(/^\S+ (\S+) has no native code that loads here, so this broker is slower: .+$/gm)];
-  expect(told.map(([, library]) => library).sort()).toEqual(['@node-rs/crc32', 'lz4-napi']);
+  const warnings = [...log.matchAll(/^\S+ (\S+) has no native code that loads here, so this broker is slower: .+$/gm)];
+  expect(warnings.map(([, library]) => library).sort()).toEqual(['@node-rs/crc32', 'lz4-napi']);
   expect(log).not.toContain('handler-failed');
 });

@@ -33,7 +33,7 @@ function kafkaWith(cluster: TestCluster, token: () => string, retries = 100): Ka
  * Expects the broker to reject the client's token. `connect` still succeeds, because kafkajs mistakes the broker's SASL
  * error response for a successful login. The next request fails.
  */
-async function isNotServed(admin: Admin): Promise<void> {
+async function expectTokenRejected(admin: Admin): Promise<void> {
   await admin.connect();
   await expect(admin.listTopics()).rejects.toThrow();
   await admin.disconnect();
@@ -52,7 +52,7 @@ test('accepts unsecured tokens and rejects expired ones', async () => {
   await producer.disconnect();
   expect((await readAllRecords(kafka, 'open')).map(({ value }) => value)).toEqual(['by token']);
   const late = kafkaWith(cluster, unsecured(-1), 0).admin();
-  await isNotServed(late);
+  await expectTokenRejected(late);
   await cluster.down();
 });
 
@@ -78,7 +78,7 @@ test('verifies signed tokens with the issuer’s published keys', async () => {
   expect((await admin.describeCluster()).brokers).toHaveLength(1);
   await admin.disconnect();
   const forged = kafkaWith(cluster, signed(generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey), 0).admin();
-  await isNotServed(forged);
+  await expectTokenRejected(forged);
   await cluster.down();
 });
 

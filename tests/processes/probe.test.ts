@@ -15,13 +15,21 @@ import { runHighwaterCli } from '../support/cluster.ts';
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));
 
 async function probe(
-  way: string,
+  variant: string,
   promise: string,
   only: string,
   ...more: readonly string[]
 ): Promise<ProbeReport & { readonly code: number }> {
   const what = ['--in', 'orders', '--out', 'invoices', '--expect', promise, '--only', only, '--json', ...more];
-  const { code, stdout, stderr } = await runHighwaterCli('probe', ...what, '--', 'node', service, '{bootstrap}', way);
+  const { code, stdout, stderr } = await runHighwaterCli(
+    'probe',
+    ...what,
+    '--',
+    'node',
+    service,
+    '{bootstrap}',
+    variant,
+  );
   if (stdout === '') throw new Error(stderr);
   return { ...(JSON.parse(stdout) as ProbeReport), code };
 }

@@ -6,9 +6,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 
-const [, , bootstrap = '', way = ''] = process.argv;
+const [, , bootstrap = '', variant = ''] = process.argv;
 const kafka = new Kafka({ clientId: 'billing', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });
-const isExact = way === 'transactions' || way === 'hangs';
+const isExact = variant === 'transactions' || variant === 'hangs';
 const producer = kafka.producer(
   isExact ? { transactionalId: 'billing', idempotent: true, maxInFlightRequests: 1 } : { idempotent: true },
 );
@@ -22,7 +22,7 @@ async function write(message) {
   await producer.send({ topic: 'invoices', messages: [invoiceOf(message)] });
 }
 
-const ways = {
+const handlersByVariant = {
   'commits-first': async ({ topic, partition, message }) => {
     await consumer.commitOffsets([{ topic, partition, offset: String(Number(message.offset) + 1) }]);
     await write(message);
@@ -52,7 +52,7 @@ async function inTransaction({ batch: { topic, partition, messages } }) {
 
 // After an unrecoverable error, kafkajs stops the consumer but leaves the process running. Every variant except `hangs`
 // exits in that case.
-if (way !== 'hangs') {
+if (variant !== 'hangs') {
   consumer.on(consumer.events.CRASH, ({ payload }) => {
     if (!payload.restart) process.exit(1);
   });
@@ -63,5 +63,5 @@ await consumer.subscribe({ topic: 'orders', fromBeginning: true });
 await consumer.run(
   isExact
     ? { autoCommit: false, eachBatch: inTransaction }
-    : { autoCommit: way !== 'commits-first', eachMessage: ways[way] },
+    : { autoCommit: variant !== 'commits-first', eachMessage: handlersByVariant[variant] },
 );

@@ -12,11 +12,14 @@ import { eventually, createTemporaryDirectory, TestCluster } from '../support/cl
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const directory = createTemporaryDirectory();
-let theirs: TestCluster;
+let externalCluster: TestCluster;
 let connected: ExternalCluster;
 let endPage: () => void;
 
-async function ask<Name extends ClusterEndpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
+async function callEndpoint<Name extends ClusterEndpoint>(
+  endpoint: Name,
+  input: InputOf<Name>,
+): Promise<OutputOf<Name>> {
   const handler = connected.api().handlers[endpoint] as (
     input: InputOf<Name>,
   ) => OutputOf<Name> | Promise<OutputOf<Name>>;
@@ -24,28 +27,28 @@ async function ask<Name extends ClusterEndpoint>(endpoint: Name, input: InputOf<
 }
 
 async function partitionOf(topic: string, partition = 0): Promise<PartitionView | undefined> {
-  const { view } = await ask('cluster.snapshot', {});
+  const { view } = await callEndpoint('cluster.snapshot', {});
   return view.partitions.find((each) => each.topic === topic && each.partition === partition);
 }
 
 async function write(topic: string, count: number, bytes: number, acks: -1 | 1 = -1): Promise<void> {
   const value = Buffer.alloc(bytes, 'x').toString('base64');
   const record = { topic, partition: 0, key: null, value, headers: [], compression: 'none' as const, acks };
-  await ask('messages.produce', { ...record, count });
+  await callEndpoint('messages.produce', { ...record, count });
 }
 
 const replicaConfigs = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 const rateConfigs = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
 
 async function throttleOfTopic(topic: string): Promise<readonly (string | null)[]> {
-  const { configs } = await ask('topic.configs', { topic });
+  const { configs } = await callEndpoint('topic.configs', { topic });
   return replicaConfigs.map(
     (name) => configs.find((each) => each.name === name && each.source === 'topic')?.value ?? null,
   );
 }
 
 async function ratesOf(brokerId: number): Promise<readonly (string | null)[]> {
-  const { configs } = await ask('broker.configs', { brokerId });
+  const { configs } = await callEndpoint('broker.configs', { brokerId });
   return rateConfigs.map(
     (name) => configs.find((each) => each.name === name && each.source === 'broker')?.value ?? null,
   );
@@ -53,8 +56,8 @@ async function ratesOf(brokerId: number): Promise<readonly (string | null)[]> {
 
 beforeAll(async () => {
   mkdirSync(join(directory.path, 'highwater'));
-  theirs = await TestCluster.up('--ephemeral', '--config', 'min.insync.replicas=1');
-  const { bootstrap } = theirs.ready;
+  externalCluster = await TestCluster.up('--ephemeral', '--config', 'min.insync.replicas=1');
+  const { bootstrap } = externalCluster.ready;
   const admin = createKafkaJsClient(bootstrap).admin();
   await admin.connect();
   await admin.createTopics({
@@ -65,7 +68,7 @@ beforeAll(async () => {
     })),
   });
   await admin.disconnect();
-  await theirs.untilInformed();
+  await externalCluster.untilInformed();
   connected = await ExternalCluster.open({
     runtime: nodeRuntime(),
     settings: {
@@ -87,25 +90,25 @@ beforeAll(async () => {
 afterAll(async () => {
   endPage();
   await connected.stop();
-  await theirs.down();
+  await externalCluster.down();
   directory.remove();
 });
 
 test('a reassignment in progress is not shown as missing replicas, and can be cancelled for one partition', async () => {
   for (let batch = 0; batch < 3; batch++) await write('orders', 9, 100_000);
   const move = { topic: 'orders', partition: 0, replicas: [1, 3] };
-  expect(await ask('partitions.move', { moves: [move], bytesPerSecond: 1000 })).toEqual({
+  expect(await callEndpoint('partitions.move', { moves: [move], bytesPerSecond: 1000 })).toEqual({
     refused: [],
     limitedBefore: [],
   });
   await eventually('the move is seen', async () => (await partitionOf('orders'))?.move !== undefined);
   expect(await partitionOf('orders')).toMatchObject({ move: { adding: [3], removing: [2] }, inSyncReplicas: [1, 2] });
-  const { view } = await ask('cluster.snapshot', {});
+  const { view } = await callEndpoint('cluster.snapshot', {});
   expect(view.topics.find(({ topic }) => topic === 'orders')?.replicationFactor).toBe(2);
-  await theirs.untilInformed();
+  await externalCluster.untilInformed();
   expect(await throttleOfTopic('orders')).toEqual(['*', '*']);
   expect(await ratesOf(3)).toEqual(['1000', '1000']);
-  await ask('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });
+  await callEndpoint('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });
   await eventually('it is as it was', async () => {
     const partition = await partitionOf('orders');
     return partition?.move === undefined && partition?.replicas.map(({ brokerId }) => brokerId).join() === '1,2';
@@ -121,12 +124,12 @@ test('a reassignment in progress is not shown as missing replicas, and can be ca
 test('when a reassignment finishes, its throttle is removed but a throttle set by another tool is kept', async () => {
   // Set the throttle configs that kafka-reassign-partitions leaves behind until it is run with --verify.
   const listed = Object.fromEntries(replicaConfigs.map((name) => [name, '0:1,0:2']));
-  await ask('topic.alterConfigs', { topic: 'payments', set: listed, unset: [], validateOnly: false });
+  await callEndpoint('topic.alterConfigs', { topic: 'payments', set: listed, unset: [], validateOnly: false });
   for (const name of rateConfigs) {
-    await ask('broker.alterConfig', { brokerId: 2, name, value: '7000000', validateOnly: false });
+    await callEndpoint('broker.alterConfig', { brokerId: 2, name, value: '7000000', validateOnly: false });
   }
   const moves = [{ topic: 'orders', partition: 0, replicas: [2, 3] }];
-  const answer = await ask('partitions.move', { moves, bytesPerSecond: 50_000_000 });
+  const answer = await callEndpoint('partitions.move', { moves, bytesPerSecond: 50_000_000 });
   expect(answer.limitedBefore).toEqual([{ brokerId: 2, bytesPerSecond: 7_000_000 }]);
   await eventually('it has moved, and its throttle is gone', async () => {
     const partition = await partitionOf('orders');
@@ -140,18 +143,18 @@ test('when a reassignment finishes, its throttle is removed but a throttle set b
 
 test('logger levels can be read, changed and reset', async () => {
   const levelOf = async (logger: string): Promise<string | undefined> =>
-    (await ask('broker.loggers', { brokerId: 1 })).find(({ name }) => name === logger)?.level;
+    (await callEndpoint('broker.loggers', { brokerId: 1 })).find(({ name }) => name === logger)?.level;
   expect(await levelOf('kafka.request.logger')).toBe('WARN');
-  await ask('broker.setLogLevel', { brokerId: 1, logger: 'kafka.request.logger', level: 'DEBUG' });
+  await callEndpoint('broker.setLogLevel', { brokerId: 1, logger: 'kafka.request.logger', level: 'DEBUG' });
   expect(await levelOf('kafka.request.logger')).toBe('DEBUG');
-  await ask('broker.setLogLevel', { brokerId: 1, logger: 'kafka.request.logger', level: null });
+  await callEndpoint('broker.setLogLevel', { brokerId: 1, logger: 'kafka.request.logger', level: null });
   expect(await levelOf('kafka.request.logger')).toBe(await levelOf('root'));
 });
 
 test('deletes several topics in one request and reports the one that fails', async () => {
-  const kafka = createKafkaJsClient(theirs.ready.bootstrap);
+  const kafka = createKafkaJsClient(externalCluster.ready.bootstrap);
   for (const topic of ['old-1', 'old-2']) await createTopic(kafka, topic, 1);
-  const { refused } = await ask('topics.delete', { topics: ['old-1', 'never-was', 'old-2'] });
+  const { refused } = await callEndpoint('topics.delete', { topics: ['old-1', 'never-was', 'old-2'] });
   expect(refused).toMatchObject([{ topic: 'never-was', code: 'UNKNOWN_TOPIC_OR_PARTITION' }]);
   const admin = kafka.admin();
   await admin.connect();
@@ -161,22 +164,22 @@ test('deletes several topics in one request and reports the one that fails', asy
 
 test('reports what an unclean election may lose', async () => {
   await write('audit', 10, 100);
-  expect(await ask('topic.electionLosses', { topic: 'audit' })).toEqual({ losses: [] });
-  await theirs.broker('kill', 3);
+  expect(await callEndpoint('topic.electionLosses', { topic: 'audit' })).toEqual({ losses: [] });
+  await externalCluster.broker('kill', 3);
   await eventually(
     'broker 3 has left the ISR',
     async () => (await partitionOf('audit'))?.inSyncReplicas.join() === '2',
   );
   await write('audit', 32, 100);
   await eventually('the end was seen', async () => (await partitionOf('audit'))?.highWatermark === 42);
-  await theirs.broker('kill', 2);
-  await theirs.broker('start', 3);
+  await externalCluster.broker('kill', 2);
+  await externalCluster.broker('start', 3);
   await eventually('nobody leads it', async () => (await partitionOf('audit'))?.leader === -1);
   await eventually('broker 3 lives again and says how far its log goes', async () => {
-    const { losses } = await ask('topic.electionLosses', { topic: 'audit' });
+    const { losses } = await callEndpoint('topic.electionLosses', { topic: 'audit' });
     return (losses[0]?.logEndOffset ?? null) !== null;
   });
-  expect(await ask('topic.electionLosses', { topic: 'audit' })).toEqual({
+  expect(await callEndpoint('topic.electionLosses', { topic: 'audit' })).toEqual({
     losses: [{ partition: 0, brokerId: 3, logEndOffset: 10, lastEndOffset: 42 }],
   });
 });

@@ -14,7 +14,7 @@ const mebibyte = 1024 * 1024;
 const residentBytesMax = 300 * mebibyte;
 const recordBytes = 500_000;
 const recordCount = 120;
-const askAtOnce = 50;
+const pipelinedFetchCount = 50;
 /** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
 
@@ -38,7 +38,7 @@ afterAll(async () => {
 });
 
 /** Opens a connection, sends the request `times` times in one write, and never reads. */
-async function askAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>, times = 1): Promise<void> {
+async function sendAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>, times = 1): Promise<void> {
   const [host = '', port = ''] = cluster.ready.bootstrap.split(':');
   const socket = connect({ host, port: Number(port) });
   silent.push(socket);
@@ -73,7 +73,7 @@ async function residentBytes(): Promise<number> {
 }
 
 /** Expects that a well-behaved consumer can read the topic and that the broker's memory is below the limit. */
-async function expectSmallAndServing(): Promise<void> {
+async function expectBoundedMemoryAndServing(): Promise<void> {
   let read: readonly unknown[] = [];
   // Retry the read, because kafkajs can fail if a busy broker takes more than a second to accept a connection.
   await eventually('the topic is read', async () => {
@@ -85,13 +85,13 @@ async function expectSmallAndServing(): Promise<void> {
 }
 
 test('memory stays bounded with 100 consumers that never read and one that pipelines 50 fetches', async () => {
-  await askAndNeverRead(fetchApi, fetchVersion, records, askAtOnce);
-  for (let count = 0; count < 100; count++) await askAndNeverRead(fetchApi, fetchVersion, records);
-  await expectSmallAndServing();
+  await sendAndNeverRead(fetchApi, fetchVersion, records, pipelinedFetchCount);
+  for (let count = 0; count < 100; count++) await sendAndNeverRead(fetchApi, fetchVersion, records);
+  await expectBoundedMemoryAndServing();
 });
 
 // Thirty responses of 20 MB are twice this test's memory limit, so more clients would only make the test slower.
 test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
-  for (let count = 0; count < 30; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
-  await expectSmallAndServing();
+  for (let count = 0; count < 30; count++) await sendAndNeverRead(describeConfigsApi, 4, settings);
+  await expectBoundedMemoryAndServing();
 });

@@ -48,7 +48,7 @@ function copyNumbers(output: string, at: number, semantics = output): Promise<En
  * Runs the program, and restarts it whenever it exits with an error code. Resolves with the signal that killed it, or
  * with null if it finished.
  */
-async function copyWhateverHappens(output: string, at: number, semantics = output): Promise<string | null> {
+async function copyWithRestarts(output: string, at: number, semantics = output): Promise<string | null> {
   for (;;) {
     const { signal, code, error } = await copyNumbers(output, at, semantics);
     if (signal !== null || code === 0) return signal;
@@ -63,16 +63,16 @@ async function countsOf(topic: string): Promise<{ lost: number; repeated: number
   return { lost: count - distinct.size, repeated: values.length - distinct.size };
 }
 
-async function countsWithDeath(kind: string): Promise<{ lost: number; repeated: number }> {
+async function countsAfterCrash(kind: string): Promise<{ lost: number; repeated: number }> {
   await createTopic(kafka, kind, 1);
-  expect(await copyWhateverHappens(kind, dieAt)).toBe('SIGKILL');
-  expect(await copyWhateverHappens(kind, -1)).toBe(null);
+  expect(await copyWithRestarts(kind, dieAt)).toBe('SIGKILL');
+  expect(await copyWithRestarts(kind, -1)).toBe(null);
   return countsOf(kind);
 }
 
 test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-once, and neither with exactly-once', async () => {
   const [most, least, exactly] = await Promise.all(
-    ['at-most-once', 'at-least-once', 'exactly-once'].map((kind) => countsWithDeath(kind)),
+    ['at-most-once', 'at-least-once', 'exactly-once'].map((kind) => countsAfterCrash(kind)),
   );
   console.log(`of ${count}:`, { most, least, exactly });
   expect(most?.lost).toBeGreaterThan(0);
@@ -85,7 +85,7 @@ test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-
 test('exactly-once copying loses and duplicates nothing while the brokers are killed one after another', async () => {
   await createTopic(kafka, 'under-fire', 1);
   let isDone = false;
-  const copying = copyWhateverHappens('under-fire', -1, 'exactly-once').finally(() => (isDone = true));
+  const copying = copyWithRestarts('under-fire', -1, 'exactly-once').finally(() => (isDone = true));
   for (let id = 1; id <= 3 && !isDone; id++) {
     await cluster.broker('kill', id);
     await cluster.broker('start', id);

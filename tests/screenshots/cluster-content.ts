@@ -53,7 +53,7 @@ export async function createUsersQuotasAndAcls(client: ContractClient): Promise<
 }
 
 /** Creates topics, groups and open transactions. Returns a function that disconnects their clients. */
-export async function fillCluster(bootstrap: string): Promise<() => Promise<void>> {
+export async function populateScreenshotCluster(bootstrap: string): Promise<() => Promise<void>> {
   const kafka = createKafkaJsClient(bootstrap, 'screenshots');
   const admin = kafka.admin();
   await admin.connect();
@@ -80,7 +80,7 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
   await admin.setOffsets({ groupId: 'fraud-check', topic: 'transfers', partitions: [{ partition: 0, offset: '3' }] });
   const member = await ShareMember.join(bootstrap, 'couriers', 'transfers');
   const readers = await growGroup(bootstrap);
-  const openTransactions = await leaveOpen(kafka);
+  const openTransactions = await startOpenTransactions(kafka);
   await admin.disconnect();
   return async () => {
     await openTransactions();
@@ -109,7 +109,7 @@ async function growGroup(bootstrap: string): Promise<Consumer[]> {
 const transactionTimeout = 900_000;
 
 /** Opens two transactions, which block read_committed consumers. Returns a function that aborts them. */
-async function leaveOpen(kafka: Kafka): Promise<() => Promise<void>> {
+async function startOpenTransactions(kafka: Kafka): Promise<() => Promise<void>> {
   const ends = await Promise.all(
     ['settlement-eu', 'settlement-us'].map(async (transactionalId, index) => {
       const producer = kafka.producer({

@@ -13,7 +13,7 @@ import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-import { fillCluster } from './cluster-content.ts';
+import { populateScreenshotCluster } from './cluster-content.ts';
 
 /** A screen to inspect. The optional `act` opens a dialog or another state that has no URL of its own. */
 type Screen = { readonly name: string; readonly address: string; readonly act?: (page: Page) => Promise<unknown> };
@@ -100,7 +100,7 @@ const browser = await chromium.launch({
 const cluster = await TestCluster.start('app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0');
 let disconnect = (): Promise<void> => Promise.resolve();
 try {
-  disconnect = await fillCluster(cluster.ready.bootstrap);
+  disconnect = await populateScreenshotCluster(cluster.ready.bootstrap);
   const page = await browser.newPage();
   page.on('pageerror', (error) => console.log(`  page error: ${error.message}`));
   await page.goto(`${cluster.ready.uiUrl}#/cluster`);

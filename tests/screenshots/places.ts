@@ -26,7 +26,7 @@ function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>)
 const row = (page: Page, text: RegExp): Promise<unknown> =>
   page.locator('main').getByRole('row', { name: text }).first().waitFor();
 /** Chooses an action from the menu of broker 1. */
-async function ask(page: Page, action: string): Promise<void> {
+async function chooseBrokerAction(page: Page, action: string): Promise<void> {
   await page.getByRole('button', { name: 'Actions for broker 1', exact: true }).click();
   await page.getByRole('menuitem', { name: new RegExp(`^${action} `) }).click();
 }
@@ -43,11 +43,11 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'failover',
     show: async (page) => {
       await navigateToHash(page, '#/cluster?view=stage');
-      await ask(page, 'Kill');
+      await chooseBrokerAction(page, 'Kill');
       await page.locator('.narrator p').filter({ hasText: 'Writes resumed' }).waitFor();
     },
     after: async (page) => {
-      await ask(page, 'Start');
+      await chooseBrokerAction(page, 'Start');
       await page.getByRole('banner').getByText('Ready', { exact: true }).waitFor();
     },
   },

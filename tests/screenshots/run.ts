@@ -16,7 +16,7 @@ import { chromium, type Page } from '@playwright/test';
 import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
-import { createUsersQuotasAndAcls, fillCluster } from './cluster-content.ts';
+import { createUsersQuotasAndAcls, populateScreenshotCluster } from './cluster-content.ts';
 import { type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { shrinkPng } from './small-png.ts';
 
@@ -48,7 +48,7 @@ try {
   await takeAll(
     wanted.filter(({ isSecured }) => isSecured === undefined),
     [],
-    ({ bootstrap }) => fillCluster(bootstrap),
+    ({ bootstrap }) => populateScreenshotCluster(bootstrap),
   );
   await takeAll(
     wanted.filter(({ isSecured }) => isSecured),
@@ -94,7 +94,7 @@ async function take(some: readonly ScreenshotTarget[], url: string, theme: 'dark
   await page.getByRole('button', { name: 'Not now' }).click();
   for (const { name, show, after } of some) {
     await show(page);
-    await undisturbed(page);
+    await settlePage(page);
     const png = shrinkPng(await page.screenshot({ animations: 'disabled', caret: 'hide' }));
     writeFileSync(join(values.to, `${name}-${theme}.png`), png);
     const shown = join('docs/images', `${name}-${theme}.png`);
@@ -107,7 +107,7 @@ async function take(some: readonly ScreenshotTarget[], url: string, theme: 'dark
 }
 
 /** Moves the pointer away, dismisses notices, and waits for the fonts and two painted frames. */
-async function undisturbed(page: Page): Promise<void> {
+async function settlePage(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
   await page.evaluate(
     'document.querySelectorAll(`[aria-label="Notices"] [aria-label="Dismiss"]`).forEach((button) => button.click())',

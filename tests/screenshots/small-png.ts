@@ -90,11 +90,11 @@ function decode(png: Buffer): Pixels {
     } else if (kind === 'IDAT') data.push(body);
     at += 12 + length;
   }
-  return { width, height, rgb: unfiltered(inflateSync(Buffer.concat(data)), width, height, channels) };
+  return { width, height, rgb: decodeScanlines(inflateSync(Buffer.concat(data)), width, height, channels) };
 }
 
 /** Reverses PNG's scanline filters and drops the alpha channel, which screenshots do not use. */
-function unfiltered(raw: Buffer, width: number, height: number, channels: number): Uint8Array {
+function decodeScanlines(raw: Buffer, width: number, height: number, channels: number): Uint8Array {
   const stride = width * channels;
   const rgb = new Uint8Array(width * height * 3);
   let above: Uint8Array = new Uint8Array(stride);

@@ -112,9 +112,9 @@ export class ClientFleet {
   #trimmer: RecordDeleter | null = null;
   #mover: LogDirReplicaMover | null = null;
   #committedCopies: TailReader | null = null;
-  readonly #modern: ConsumerProtocolMember[] = [];
-  readonly #modernClients: SimulatedClient[] = [];
-  #modernLoops: Promise<void>[] = [];
+  readonly #consumerProtocolMembers: ConsumerProtocolMember[] = [];
+  readonly #consumerProtocolClients: SimulatedClient[] = [];
+  #consumerProtocolLoops: Promise<void>[] = [];
   #nextNodeId = firstClientNodeId;
   #memberLoops: Promise<void>[] = [];
   #adminLoop: Promise<void> = Promise.resolve();
@@ -166,7 +166,7 @@ export class ClientFleet {
       void new TailReader(client, { topic, isolation, pauseMs: 60 + random.below(150) }, this.#options.history).run();
     }
     if (random.below(2) === 0) await this.#startCopying(replicationFactor);
-    if (random.below(2) === 0) this.#startModernGroup();
+    if (random.below(2) === 0) this.#startConsumerProtocolGroup();
     if (random.below(3) === 0) {
       const client = this.#client('recreator');
       this.#readerClients.push(client);
@@ -260,10 +260,10 @@ export class ClientFleet {
   }
 
   /** Starts a KIP-848 consumer group whose members occasionally join and leave. */
-  #startModernGroup(): void {
+  #startConsumerProtocolGroup(): void {
     const { random, history } = this.#options;
     const start = (): void => {
-      const client = this.#client(`modern-${this.#modern.length}`);
+      const client = this.#client(`modern-${this.#consumerProtocolMembers.length}`);
       const options = {
         group: consumerProtocolGroupName,
         topic: topics[1],
@@ -271,9 +271,9 @@ export class ClientFleet {
         pollsPerCommit: 2,
       };
       const member = new ConsumerProtocolMember(client, options, history);
-      this.#modernClients.push(client);
-      this.#modern.push(member);
-      this.#modernLoops.push(member.run());
+      this.#consumerProtocolClients.push(client);
+      this.#consumerProtocolMembers.push(member);
+      this.#consumerProtocolLoops.push(member.run());
     };
     start();
     start();
@@ -282,7 +282,8 @@ export class ClientFleet {
         await this.#watcher.sleep(1000 + random.below(4000));
         if (this.#isEnding) return;
         // Never stop the first member. It has to consume the rest of the topic at the end of the run.
-        if (random.below(2) === 0) this.#modernClients.at(1 + random.below(this.#modernClients.length - 1))?.stop();
+        if (random.below(2) === 0)
+          this.#consumerProtocolClients.at(1 + random.below(this.#consumerProtocolClients.length - 1))?.stop();
         start();
       }
     };
@@ -376,7 +377,7 @@ export class ClientFleet {
     }
     const trimCount = this.#trimmer?.answeredCount ?? 0;
     const voterChangeCount = this.#voterAdmin?.doneCount ?? 0;
-    const copiesEnds = endsRead(events, copiesTopic);
+    const copiesEnds = highestHighWatermarks(events, copiesTopic);
     return { acknowledged, eventCount: events.length, trimCount, voterChangeCount, copiesEnds };
   }
 
@@ -503,7 +504,7 @@ export class ClientFleet {
     this.waitingFor = 'all orders to be copied';
     // Stop all copiers but one. They share a transactional id and would keep fencing each other.
     for (const client of this.#copierClients.slice(1)) client.stop();
-    for (const client of this.#modernClients.slice(1)) client.stop();
+    for (const client of this.#consumerProtocolClients.slice(1)) client.stop();
     const [copier] = this.#copiers;
     if (copier !== undefined) {
       copier.isInHurry = true;
@@ -511,14 +512,14 @@ export class ClientFleet {
     }
     this.#copierClients[0]?.stop();
     this.waitingFor = 'all events to be delivered to the group of the consumer protocol';
-    const [modern] = this.#modern;
+    const [modern] = this.#consumerProtocolMembers;
     if (modern !== undefined && !isReadingLost) {
       await this.#watcher.refresh(topics[1]);
       const count = this.#watcher.partitionsOf(topics[1]).length;
       await this.until(() => modern.caughtUp.length === count);
     }
-    this.#modernClients[0]?.stop();
-    await Promise.all(this.#modernLoops);
+    this.#consumerProtocolClients[0]?.stop();
+    await Promise.all(this.#consumerProtocolLoops);
     this.waitingFor = 'the copiers to stop';
     await Promise.all(this.#copierLoops);
     for (const client of [...this.#memberClients, ...this.#readerClients]) client.stop();
@@ -592,7 +593,7 @@ export class ClientFleet {
 }
 
 /** Returns the highest high watermark that any consumer received, by partition. */
-function endsRead(events: readonly HistoryEvent[], topic: string): Map<number, number> {
+function highestHighWatermarks(events: readonly HistoryEvent[], topic: string): Map<number, number> {
   const ends = new Map<number, number>();
   for (const event of events) {
     if (event.type !== 'read' || event.topic !== topic) continue;

@@ -6,9 +6,9 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import { CommittedMetadata } from './committed-metadata.ts';
-import { mainDirectory } from './log-directories.ts';
+import { primaryLogDirectory } from './log-directories.ts';
 
-const directory = `${mainDirectory}/__cluster_metadata-0`;
+const directory = `${primaryLogDirectory}/__cluster_metadata-0`;
 const name = '00000000000000000000.log';
 
 function diskWith(...batches: readonly Buffer[]): SimulatedDisk {

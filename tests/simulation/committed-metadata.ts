@@ -5,13 +5,13 @@
 import { readControlBatch } from '../../main/broker/raft/control-batches.ts';
 import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
-import { mainDirectory } from './log-directories.ts';
+import { primaryLogDirectory } from './log-directories.ts';
 
 type Voters = ReadonlySet<string>;
 type Committed = { readonly nextOffset: number; readonly identity: string; readonly voters: Voters | null };
 type Report = (rule: string, message: string) => void;
 
-const directory = `${mainDirectory}/__cluster_metadata-0`;
+const directory = `${primaryLogDirectory}/__cluster_metadata-0`;
 
 export class CommittedMetadata {
   readonly #batches = new Map<number, Committed>();

@@ -191,30 +191,32 @@ export function planFaults(seed: number): FaultPlan {
   const add = (fault: PlannedFault): void => {
     episodes[0] = [...(episodes[0] ?? []), fault];
   };
-  if (hasBlackout) add(large(random, 'blackout', brokerCount, 1000));
-  if (random.below(quorumLossOneIn) === 0) add(large(random, 'quorum-loss', brokerCount, 2000));
+  if (hasBlackout) add(planStandaloneFault(random, 'blackout', brokerCount, 1000));
+  if (random.below(quorumLossOneIn) === 0) add(planStandaloneFault(random, 'quorum-loss', brokerCount, 2000));
   if (random.below(stopAndLossOneIn) === 0) {
-    for (const fault of stopAndLoss(random, brokerCount, episodes[0] ?? [])) add(fault);
+    for (const fault of planStopThenPowerLoss(random, brokerCount, episodes[0] ?? [])) add(fault);
   }
-  if (random.below(awayOneIn) === 0) add({ ...large(random, 'away', brokerCount, 3500), atMs: random.below(500) });
+  if (random.below(awayOneIn) === 0)
+    add({ ...planStandaloneFault(random, 'away', brokerCount, 3500), atMs: random.below(500) });
   if (seededRandom(seed, 'descriptors').below(noDescriptorsOneIn) === 0) {
-    add(large(seededRandom(seed, 'no-descriptors'), 'no-descriptors', brokerCount, 2000));
+    add(planStandaloneFault(seededRandom(seed, 'no-descriptors'), 'no-descriptors', brokerCount, 2000));
   }
-  for (const fault of atMoments(seededRandom(seed, 'moments'), brokerCount, episodes[0] ?? [])) add(fault);
-  for (const fault of atRequests(seededRandom(seed, 'requests'), brokerCount)) add(fault);
+  for (const fault of planEventTriggeredFaults(seededRandom(seed, 'moments'), brokerCount, episodes[0] ?? []))
+    add(fault);
+  for (const fault of planRequestTriggeredFaults(seededRandom(seed, 'requests'), brokerCount)) add(fault);
   const ofDirectories = seededRandom(seed, 'directories');
   const hasTwoDirectories = ofDirectories.below(2) === 0;
   for (let count = hasTwoDirectories ? ofDirectories.below(3) : 0; count > 0; count--) {
-    add(large(ofDirectories, 'directory-fails', brokerCount, 2000));
+    add(planStandaloneFault(ofDirectories, 'directory-fails', brokerCount, 2000));
   }
   const ofLone = seededRandom(seed, 'lone');
   for (let count = ofLone.below(loneOneIn) === 0 ? 2 : 0; count > 0 && brokerCount >= 3; count--) {
-    add(large(ofLone, 'lone-controller', brokerCount, 900));
+    add(planStandaloneFault(ofLone, 'lone-controller', brokerCount, 900));
   }
   const ofVoters = seededRandom(seed, 'voters');
   const isDynamic = brokerCount >= 3 && ofVoters.below(dynamicOneIn) === 0;
   const voters: VoterChangeMode = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
-  for (const fault of atVoterChanges(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
+  for (const fault of planVoterChangeFaults(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
   const hasSlowMoves = hasTwoDirectories && ofDirectories.below(2) === 0;
   const isVoterAdminPatient = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
   const hasLedger =
@@ -249,11 +251,11 @@ function planExercises(
 function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
   // All power losses in this episode hit the same broker. An acknowledged record may be on only two disks, so losing
   // unsynced data on two brokers could destroy it.
-  const fragile = 1 + random.below(brokerCount);
+  const powerLossBroker = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
   const faults = Array.from({ length: faultCount }, (): PlannedFault => {
     const kind = usualKinds[random.below(usualKinds.length)] ?? 'kill';
-    const broker = kind === 'power-loss' ? fragile : 1 + random.below(brokerCount);
+    const broker = kind === 'power-loss' ? powerLossBroker : 1 + random.below(brokerCount);
     const other = 1 + ((broker + random.below(Math.max(1, brokerCount - 1))) % brokerCount);
     const on =
       triggerable.has(kind) && random.below(3) === 0 ? (triggers[random.below(triggers.length)] ?? null) : null;
@@ -264,7 +266,7 @@ function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
 
-function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: number): PlannedFault {
+function planStandaloneFault(random: Random, kind: FaultKind, brokerCount: number, forMsMax: number): PlannedFault {
   const atMs = random.below(episodeMsMax);
   const forMs = forMsMax / 4 + random.below(forMsMax);
   return { atMs, forMs, kind, broker: 1 + random.below(brokerCount), other: 1, on: null };
@@ -274,7 +276,7 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
  * Plans a controlled shutdown and restart of a broker, followed by a power loss. The restart deletes the clean shutdown
  * marker, and the power loss must not bring it back.
  */
-function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
+function planStopThenPowerLoss(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
   const atMs = random.below(1500);
   const stop: PlannedFault = { atMs, forMs: random.below(200), kind: 'stop', broker, other: broker, on: null };
@@ -282,7 +284,7 @@ function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode):
 }
 
 /** Plans faults that are triggered by short-lived events, such as a DeleteRecords response or an EndTxn request. */
-function atMoments(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
+function planEventTriggeredFaults(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 400 + random.below(1200)) {
@@ -301,7 +303,7 @@ function atMoments(random: Random, brokerCount: number, others: FaultEpisode): P
 }
 
 /** Plans connection drops while an inter-broker request is in flight, so that the request or its response is lost. */
-function atRequests(random: Random, brokerCount: number): PlannedFault[] {
+function planRequestTriggeredFaults(random: Random, brokerCount: number): PlannedFault[] {
   if (brokerCount < 3 || random.below(requestsOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
@@ -314,7 +316,7 @@ function atRequests(random: Random, brokerCount: number): PlannedFault[] {
 }
 
 /** Plans faults around voter changes, including a node that returns with an empty disk. */
-function atVoterChanges(
+function planVoterChangeFaults(
   random: Random,
   brokerCount: number,
   voters: VoterChangeMode,
@@ -324,13 +326,13 @@ function atVoterChanges(
     // If the episode has a power loss, replace the disk of that same broker. Losing data on two brokers could destroy
     // both copies of an acknowledged record.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
-    return random.below(3) === 0 ? [] : [{ ...large(random, 'new-disk', brokerCount, 1500), broker }];
+    return random.below(3) === 0 ? [] : [{ ...planStandaloneFault(random, 'new-disk', brokerCount, 1500), broker }];
   }
   if (voters !== 'changing') return [];
-  const alone = Array.from({ length: 3 }, () => large(random, 'lone-controller', brokerCount, 1000));
+  const alone = Array.from({ length: 3 }, () => planStandaloneFault(random, 'lone-controller', brokerCount, 1000));
   const atChanges = Array.from({ length: 1 + random.below(4) }, (): PlannedFault => {
     const kind = voterChangeKinds[random.below(voterChangeKinds.length)] ?? 'kill';
-    const base = { ...large(random, kind, brokerCount, 1200), on: 'quorum.votersChanged' } as const;
+    const base = { ...planStandaloneFault(random, kind, brokerCount, 1200), on: 'quorum.votersChanged' } as const;
     return { ...base, other: 1 + (base.broker % brokerCount), delayMs: random.below(2) === 0 ? 0 : random.next() * 5 };
   });
   return [...alone, ...atChanges];

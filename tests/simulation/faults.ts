@@ -4,7 +4,7 @@ import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { describeFault, type FaultEpisode, type PlannedFault, type TriggerEvent } from './fault-plan.ts';
-import { secondDirectory } from './log-directories.ts';
+import { secondaryLogDirectory } from './log-directories.ts';
 import { ledgerTopicName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
 
@@ -36,7 +36,7 @@ export class FaultApplier {
   #undo: (() => void)[] = [];
   #count = 0;
   /** Brokers that are running with an offline log directory. */
-  readonly #withoutDirectory = new Set<number>();
+  readonly #brokersWithOfflineDirectory = new Set<number>();
   /** The node that most recently became the active controller. */
   #controller: number | null = null;
   /** The broker that most recently became the leader of the topic named `ledger`. */
@@ -52,7 +52,7 @@ export class FaultApplier {
 
   /** Whether the broker has noticed a failed log directory. It may not notice one that it is not using. */
   hasOfflineDirectory(broker: number): boolean {
-    return this.#withoutDirectory.has(broker);
+    return this.#brokersWithOfflineDirectory.has(broker);
   }
 
   begin(episode: FaultEpisode): void {
@@ -67,7 +67,7 @@ export class FaultApplier {
   onEvent(broker: number, { entry }: JournalEvent): void {
     if (entry.kind === 'controller.active') this.#controller = broker;
     if (entry.kind === 'replica.leading' && entry.topic === ledgerTopicName) this.#leader = broker;
-    if (entry.kind === 'log.directoryFailed') this.#withoutDirectory.add(broker);
+    if (entry.kind === 'log.directoryFailed') this.#brokersWithOfflineDirectory.add(broker);
     this.#trigger(broker, entry.kind);
   }
 
@@ -122,13 +122,13 @@ export class FaultApplier {
     const { world, note } = this.#options;
     note('world', describeFault({ ...fault, atMs: Math.round(world.nowMs), on: null }));
     this.#count++;
-    const takeBack = this.#act(fault);
+    const revert = this.#act(fault);
     let isDone = false;
     const undo = (): void => {
       if (isDone) return;
       isDone = true;
       note('world', `${fault.kind} of ${fault.broker} is over`);
-      takeBack();
+      revert();
     };
     this.#undo.push(undo);
     if (Number.isFinite(fault.forMs)) this.#timers.push(world.at(world.nowMs + fault.forMs, undo));
@@ -218,11 +218,11 @@ export class FaultApplier {
       case 'directory-fails':
         if (disk.fault !== null) return () => undefined;
         disk.fault = 'io';
-        disk.faultUnder = secondDirectory;
+        disk.faultUnder = secondaryLogDirectory;
         return () => {
           if (disk.faultUnder !== null) disk.fault = null;
           disk.faultUnder = null;
-          this.#withoutDirectory.add(broker);
+          this.#brokersWithOfflineDirectory.add(broker);
           this.#restartIfDirectoryFailed(broker);
           restart();
         };
@@ -255,7 +255,7 @@ export class FaultApplier {
    * The caller starts the broker again.
    */
   #restartIfDirectoryFailed(broker: number): void {
-    if (this.#withoutDirectory.delete(broker)) this.#options.brokers.stop(broker);
+    if (this.#brokersWithOfflineDirectory.delete(broker)) this.#options.brokers.stop(broker);
   }
 
   #isolate(one: number, whom: string): () => void {

@@ -18,13 +18,13 @@ import {
 
 /** The result of one fetch from one partition. */
 export type ReadResult = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
-type CommitAnswer = Omit<Extract<HistoryEvent, { type: 'committed' }>, 'type' | 'atMs'>;
-type OwnedAnswer = Omit<Extract<HistoryEvent, { type: 'owned' }>, 'type' | 'atMs'>;
-type HeldAnswer = Omit<Extract<HistoryEvent, { type: 'held' }>, 'type' | 'atMs'>;
-type EpochAnswer = Omit<Extract<HistoryEvent, { type: 'epochGiven' }>, 'type' | 'atMs'>;
-type DeletedAnswer = Omit<Extract<HistoryEvent, { type: 'recordsDeleted' }>, 'type' | 'atMs'>;
-type TransactionAnswer = Omit<TransactionEvent, 'type' | 'atMs'>;
-type CommittedAnswer = Omit<Extract<HistoryEvent, { type: 'committedRead' }>, 'type' | 'atMs'>;
+type OffsetCommitDetails = Omit<Extract<HistoryEvent, { type: 'committed' }>, 'type' | 'atMs'>;
+type AssignmentDetails = Omit<Extract<HistoryEvent, { type: 'owned' }>, 'type' | 'atMs'>;
+type HeldPartitionDetails = Omit<Extract<HistoryEvent, { type: 'held' }>, 'type' | 'atMs'>;
+type ProducerEpochDetails = Omit<Extract<HistoryEvent, { type: 'epochGiven' }>, 'type' | 'atMs'>;
+type DeleteRecordsDetails = Omit<Extract<HistoryEvent, { type: 'recordsDeleted' }>, 'type' | 'atMs'>;
+type TransactionDetails = Omit<TransactionEvent, 'type' | 'atMs'>;
+type OffsetFetchDetails = Omit<Extract<HistoryEvent, { type: 'committedRead' }>, 'type' | 'atMs'>;
 
 /** A batch that the leader rejected with OUT_OF_ORDER_SEQUENCE_NUMBER. */
 export type OutOfOrderBatch = RecordName & {
@@ -132,24 +132,24 @@ export class HistoryRecorder {
     this.#note(producer, `the next sequence of partition ${partition} is refused: ${error}`);
   }
 
-  held(answer: HeldAnswer): void {
-    this.events.push({ type: 'held', atMs: this.#nowMs(), ...answer });
+  held(details: HeldPartitionDetails): void {
+    this.events.push({ type: 'held', atMs: this.#nowMs(), ...details });
   }
 
-  owned(answer: OwnedAnswer): void {
-    this.events.push({ type: 'owned', atMs: this.#nowMs(), ...answer });
-    this.#note(answer.member, `is given ${answer.topic}-${answer.partition} in epoch ${answer.epoch}`);
+  owned(details: AssignmentDetails): void {
+    this.events.push({ type: 'owned', atMs: this.#nowMs(), ...details });
+    this.#note(details.member, `is given ${details.topic}-${details.partition} in epoch ${details.epoch}`);
   }
 
-  recordsDeleted(answer: DeletedAnswer): void {
-    this.events.push({ type: 'recordsDeleted', atMs: this.#nowMs(), ...answer });
-    this.#note('trimmer', `${answer.topic}-${answer.partition} begins at ${answer.lowWatermark} now`);
+  recordsDeleted(details: DeleteRecordsDetails): void {
+    this.events.push({ type: 'recordsDeleted', atMs: this.#nowMs(), ...details });
+    this.#note('trimmer', `${details.topic}-${details.partition} begins at ${details.lowWatermark} now`);
   }
 
   /** Adds a history event for a new producer epoch from the transaction coordinator. */
-  epochGiven(answer: EpochAnswer): void {
-    this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...answer });
-    const { producer, producerId, producerEpoch } = answer;
+  epochGiven(details: ProducerEpochDetails): void {
+    this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...details });
+    const { producer, producerId, producerEpoch } = details;
     this.#note(producer, `is producer ${producerId} in epoch ${producerEpoch} from now on`);
   }
 
@@ -162,10 +162,10 @@ export class HistoryRecorder {
     this.#note(actor, text);
   }
 
-  transaction(answer: TransactionAnswer): void {
+  transaction(details: TransactionDetails): void {
     const atMs = this.#nowMs();
-    this.events.push({ type: 'transaction', atMs, ...answer });
-    const { producer, outcome, records, offsets, startMs, group } = answer;
+    this.events.push({ type: 'transaction', atMs, ...details });
+    const { producer, outcome, records, offsets, startMs, group } = details;
     const names = records.map((record) => `#${record.number}`).join(' ');
     this.#note(producer, `transaction of ${names}: ${outcome}`);
     if (outcome !== 'committed') return;
@@ -180,9 +180,9 @@ export class HistoryRecorder {
     this.#note(reader, `its position ${offset} in ${topic}-${partition} is out of range`);
   }
 
-  read(answer: ReadResult): void {
-    this.events.push({ type: 'read', atMs: this.#nowMs(), ...answer });
-    const { reader, topic, partition, records, leader, leaderEpoch, highWatermark } = answer;
+  read(details: ReadResult): void {
+    this.events.push({ type: 'read', atMs: this.#nowMs(), ...details });
+    const { reader, topic, partition, records, leader, leaderEpoch, highWatermark } = details;
     this.#highWatermarks.set(`${topic}-${partition}`, highWatermark ?? 0);
     if (records.length === 0) return;
     const range = `${records[0]?.offset ?? 0}–${records.at(-1)?.offset ?? 0}`;
@@ -190,14 +190,14 @@ export class HistoryRecorder {
     this.#note(reader, `read ${topic}-${partition} ${range} from ${source}`);
   }
 
-  committed(answer: CommitAnswer): void {
-    this.events.push({ type: 'committed', atMs: this.#nowMs(), ...answer });
-    this.#note(answer.group, `committed ${answer.offset} for ${answer.topic}-${answer.partition}`);
+  committed(details: OffsetCommitDetails): void {
+    this.events.push({ type: 'committed', atMs: this.#nowMs(), ...details });
+    this.#note(details.group, `committed ${details.offset} for ${details.topic}-${details.partition}`);
   }
 
-  committedRead(answer: CommittedAnswer): void {
-    this.events.push({ type: 'committedRead', atMs: this.#nowMs(), ...answer });
-    this.#note(answer.group, `is told ${answer.offset ?? 'nothing'} for ${answer.topic}-${answer.partition}`);
+  committedRead(details: OffsetFetchDetails): void {
+    this.events.push({ type: 'committedRead', atMs: this.#nowMs(), ...details });
+    this.#note(details.group, `is told ${details.offset ?? 'nothing'} for ${details.topic}-${details.partition}`);
   }
 }
 

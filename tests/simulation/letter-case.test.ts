@@ -21,7 +21,7 @@ import { SimulatedBrokers } from './simulated-brokers.ts';
 const clientNode = 50;
 const timeoutMs = 10_000;
 
-class CaseBlindCluster {
+class CaseInsensitiveCluster {
   readonly troubles: string[] = [];
   readonly #world = new SimulatedWorld({ seed: 18, onFailure: (failure) => this.#brokers.ended(failure) });
   readonly #brokers: SimulatedBrokers;
@@ -62,14 +62,14 @@ class CaseBlindCluster {
     return given;
   }
 
-  async #place(name: string): Promise<{ topicId: string; leader: number }> {
+  async #locateTopic(name: string): Promise<{ topicId: string; leader: number }> {
     const { topics } = await this.request(1, metadataApi, { topics: null });
     const topic = topics.find((each) => each.name === name);
     return { topicId: topic?.topicId ?? '', leader: topic?.partitions[0]?.leaderId ?? -1 };
   }
 
   async write(name: string, value: string): Promise<void> {
-    const { topicId, leader } = await this.#place(name);
+    const { topicId, leader } = await this.#locateTopic(name);
     const records = Buffer.from(
       buildBatch({}, [{ key: null, value: Buffer.from(value), timestamp: 1_767_225_600_000 }]),
     );
@@ -79,7 +79,7 @@ class CaseBlindCluster {
   }
 
   async read(name: string): Promise<(string | undefined)[]> {
-    const { topicId, leader } = await this.#place(name);
+    const { topicId, leader } = await this.#locateTopic(name);
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000_000 }];
     const topics = [{ topicId, topic: name, partitions }];
     const { responses } = await this.request(leader, fetchApi, { maxWaitMs: 100, minBytes: 1, topics });
@@ -93,7 +93,7 @@ class CaseBlindCluster {
 it(
   'the topics Orders and orders stay separate after all brokers are killed, and after Orders is deleted',
   async () => {
-    const cluster = new CaseBlindCluster();
+    const cluster = new CaseInsensitiveCluster();
     await cluster.start();
     for (const name of ['Orders', 'orders']) {
       const topics = [{ name, numPartitions: 1, replicationFactor: 3 }];

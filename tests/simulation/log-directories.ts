@@ -3,10 +3,10 @@
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 
 /** The first log directory. It also holds the metadata log, so a broker cannot run without it. */
-export const mainDirectory = '/data';
+export const primaryLogDirectory = '/data';
 /** The second log directory, which can fail while the broker keeps running (KIP-112, KIP-858). */
-export const secondDirectory = '/data-b';
-const allDirectories = [mainDirectory, secondDirectory];
+export const secondaryLogDirectory = '/data-b';
+const allDirectories = [primaryLogDirectory, secondaryLogDirectory];
 const cleanShutdownName = '.kafka_cleanshutdown';
 
 type Directory = SimulatedDisk['root'];
@@ -31,12 +31,12 @@ export function isReplicaOffline(disk: SimulatedDisk, name: string): boolean {
 
 /** The `directory.id` of the directory that holds the metadata log, or an empty string if there is none. */
 export function readDirectoryId(disk: SimulatedDisk): string {
-  const file = disk.find(`${mainDirectory}/meta.properties`);
+  const file = disk.find(`${primaryLogDirectory}/meta.properties`);
   return /^directory\.id=(.*)$/m.exec(file?.kind === 'file' ? file.contents().toString() : '')?.[1]?.trim() ?? '';
 }
 
 export function hasCleanShutdownMarker(disk: SimulatedDisk): boolean {
-  return disk.find(`${mainDirectory}/${cleanShutdownName}`) !== null;
+  return disk.find(`${primaryLogDirectory}/${cleanShutdownName}`) !== null;
 }
 
 /** Whether every log directory has a clean shutdown marker, which is required for a shutdown to count as clean. */

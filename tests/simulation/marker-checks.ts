@@ -35,7 +35,7 @@ export function checkTransactionMarkers(
   const transactions = transactionsByRecord(events);
   for (const [name, batches] of logs) {
     checkDecisions(name, batches, decisions, report);
-    checkRuns(name, batches, transactions, report);
+    checkTransactionBoundaries(name, batches, transactions, report);
   }
 }
 
@@ -93,7 +93,7 @@ function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, Tran
  * Checks that a marker separates each producer's consecutive transactions, and that it matches the outcome that the
  * client saw.
  */
-function checkRuns(
+function checkTransactionBoundaries(
   name: string,
   batches: readonly RecordBatch[],
   transactions: ReadonlyMap<string, TransactionEvent>,

@@ -7,9 +7,9 @@ import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
-import { mainDirectory } from './log-directories.ts';
+import { primaryLogDirectory } from './log-directories.ts';
 
-type Known = {
+type PartitionState = {
   readonly topic: string;
   readonly partition: number;
   leader: number;
@@ -26,12 +26,12 @@ type Registration = { readonly broker: number; readonly atMs: number };
 
 type Partitions = {
   readonly names: Map<string, string>;
-  readonly partitions: Map<string, Known>;
+  readonly partitions: Map<string, PartitionState>;
 };
 
 const momentMs = 1e-6;
 const leaderUnchanged = -2;
-const directory = `${mainDirectory}/__cluster_metadata-0`;
+const directory = `${primaryLogDirectory}/__cluster_metadata-0`;
 
 export class PartitionStateHistory {
   /**
@@ -39,11 +39,12 @@ export class PartitionStateHistory {
    * trimmed.
    */
   readonly #records = new Map<number, MetadataRecord[]>();
-  readonly #passed: { readonly highWatermark: number; readonly atMs: number }[] = [];
+  readonly #highWatermarkTimes: { readonly highWatermark: number; readonly atMs: number }[] = [];
 
   /** Remembers when the metadata log's high watermark, as reported by a quorum node, reached a new maximum. */
   onHighWatermark(highWatermark: number, atMs: number): void {
-    if (highWatermark > (this.#passed.at(-1)?.highWatermark ?? 0)) this.#passed.push({ highWatermark, atMs });
+    if (highWatermark > (this.#highWatermarkTimes.at(-1)?.highWatermark ?? 0))
+      this.#highWatermarkTimes.push({ highWatermark, atMs });
   }
 
   /** Collects the batches on this disk below `committed`, the node's own high watermark. */
@@ -82,7 +83,7 @@ export class PartitionStateHistory {
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {
         atMs = Math.max(this.#passedAtMs(offset), atMs + momentMs);
-        const fact = take(state, record);
+        const fact = applyRecord(state, record);
         if (fact !== null) {
           inSync.push({ ...fact, atMs });
           if (fact.isHasty) {
@@ -97,13 +98,13 @@ export class PartitionStateHistory {
   }
 
   #passedAtMs(offset: number): number {
-    return this.#passed.find(({ highWatermark }) => highWatermark > offset)?.atMs ?? Infinity;
+    return this.#highWatermarkTimes.find(({ highWatermark }) => highWatermark > offset)?.atMs ?? Infinity;
   }
 }
 
-type Taken = ReturnType<typeof factOf>;
+type PartitionSnapshot = ReturnType<typeof toSnapshot>;
 
-function take({ names, partitions }: Partitions, record: MetadataRecord): Taken | null {
+function applyRecord({ names, partitions }: Partitions, record: MetadataRecord): PartitionSnapshot | null {
   if (record.name === 'TopicRecord') names.set(record.value.topicId, record.value.name);
   if (record.name === 'PartitionRecord') {
     const { topicId, partitionId: partition, leader, isr, eligibleLeaderReplicas, replicas } = record.value;
@@ -122,7 +123,7 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
       isMoving: false,
     };
     partitions.set(`${topicId} ${partition}`, known);
-    return factOf(known, { isUnclean: false, isHasty: false });
+    return toSnapshot(known, { isUnclean: false, isHasty: false });
   }
   if (record.name !== 'PartitionChangeRecord') return null;
   const { topicId, partitionId, leader, isr, eligibleLeaderReplicas, replicas } = record.value;
@@ -145,20 +146,20 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
   }
   const isHasty = !known.isMoving && !hasArrived(known);
   if (!known.isMoving) known.settled = known.replicas;
-  return factOf(known, { isUnclean, isHasty });
+  return toSnapshot(known, { isUnclean, isHasty });
 }
 
 /**
  * Whether a reassignment may complete. The added replicas must be in sync. If the replica set shrinks, all remaining
  * replicas must be in sync too.
  */
-function hasArrived({ replicas, settled, inSync }: Known): boolean {
+function hasArrived({ replicas, settled, inSync }: PartitionState): boolean {
   const needed = replicas.length < settled.length ? replicas : replicas.filter((each) => !settled.includes(each));
   return needed.every((each) => inSync.includes(each));
 }
 
-function factOf(
-  { topic, partition, leader, leaderEpoch, inSync, eligible, replicas }: Known,
+function toSnapshot(
+  { topic, partition, leader, leaderEpoch, inSync, eligible, replicas }: PartitionState,
   changed: { readonly isUnclean: boolean; readonly isHasty: boolean },
 ) {
   const inSyncReplicas = [...inSync, ...eligible];

@@ -18,12 +18,12 @@ export class QuorumTracker {
    */
   readonly #voters = new Map<number, readonly number[]>();
   readonly #onHighWatermark: (highWatermark: number) => void;
-  readonly #onHaste: (message: string) => void;
+  readonly #onOverlappingChange: (message: string) => void;
 
-  /** `onHaste` is called if a leader changes the voters while its previous voter change is still uncommitted. */
-  constructor(onHighWatermark: (highWatermark: number) => void, onHaste: (message: string) => void) {
+  /** `onOverlappingChange` is called if a leader changes the voters while its previous voter change is still uncommitted. */
+  constructor(onHighWatermark: (highWatermark: number) => void, onOverlappingChange: (message: string) => void) {
     this.#onHighWatermark = onHighWatermark;
-    this.#onHaste = onHaste;
+    this.#onOverlappingChange = onOverlappingChange;
   }
 
   /**
@@ -46,7 +46,9 @@ export class QuorumTracker {
     if (leaderId !== node || last?.leaderId !== node || last.epoch !== epoch) return;
     const before = this.#changes.get(node);
     if (before?.epoch === epoch && (highWatermark ?? 0) <= before.offset) {
-      this.#onHaste(`leader ${node} in epoch ${epoch}: committed is ${highWatermark ?? 0}, the last change is not`);
+      this.#onOverlappingChange(
+        `leader ${node} in epoch ${epoch}: committed is ${highWatermark ?? 0}, the last change is not`,
+      );
     }
     this.#changes.set(node, { epoch, offset: last.logEndOffset });
   }

@@ -6,7 +6,7 @@ import { assignReplicasToDirsApi } from '../../main/wire/protocol/messages/assig
 import { writeTxnMarkersApi } from '../../main/wire/protocol/messages/write-txn-markers.ts';
 import type { RequestTrigger } from './fault-plan.ts';
 
-const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
+const triggersByApiKey: ReadonlyMap<number, RequestTrigger> = new Map([
   [writeTxnMarkersApi.key, 'WriteTxnMarkers.sent'],
   [alterPartitionApi.key, 'AlterPartition.sent'],
   [addPartitionsToTxnApi.key, 'AddPartitionsToTxn.sent'],
@@ -20,5 +20,5 @@ const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
 const keyPosition = 4;
 
 export function detectRequestTrigger(bytes: Buffer): RequestTrigger | null {
-  return bytes.length < keyPosition + 2 ? null : (momentsByKey.get(bytes.readInt16BE(keyPosition)) ?? null);
+  return bytes.length < keyPosition + 2 ? null : (triggersByApiKey.get(bytes.readInt16BE(keyPosition)) ?? null);
 }

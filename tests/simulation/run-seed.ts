@@ -24,7 +24,7 @@ import { planFaults, type PlannedFault, type FaultPlan } from './fault-plan.ts';
 import { FaultApplier } from './faults.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 import { SimulationJournal } from './journal.ts';
-import { isReplicaOffline, mainDirectory, secondDirectory } from './log-directories.ts';
+import { isReplicaOffline, primaryLogDirectory, secondaryLogDirectory } from './log-directories.ts';
 import { checkTransactionMarkers } from './marker-checks.ts';
 import { PartitionStateHistory } from './metadata-facts.ts';
 import { detectRequestTrigger } from './request-triggers.ts';
@@ -65,7 +65,7 @@ const episodeMs = 4000;
  * How long to wait for a fault's trigger event, or for a broker to notice a failed log directory. Neither is certain to
  * happen.
  */
-const momentMsMax = 3000;
+const triggerWaitMsMax = 3000;
 /**
  * How long the run keeps checking, after a failover, that no partition returns to the failed log directory. It is more
  * than twice a follower's maximum fetch wait.
@@ -76,16 +76,19 @@ const failoverWatchMs = 800;
  * collected each time the high watermark has advanced by this many offsets.
  */
 const collectEvery = 10;
-const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
+const frequentSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
 /**
  * Configs for runs with clock skew. They disable the minimum interval between a group's assignments. As in Kafka, that
  * interval uses the wall clock, so a skew could delay the next assignment by minutes.
  */
-const assignedAtOnce = { 'group.consumer.assignment.interval.ms': '0', 'group.share.assignment.interval.ms': '0' };
+const noAssignmentInterval = {
+  'group.consumer.assignment.interval.ms': '0',
+  'group.share.assignment.interval.ms': '0',
+};
 /** Throttles moves between directories, so that the source log changes while it is being copied. */
 const slowMoves = { 'replica.alter.log.dirs.io.max.bytes.per.second': '12000' };
 /** Trims the metadata log so quickly that a node that was down for a second must load a snapshot. */
-const soonTrimmed = { 'metadata.max.retention.bytes': '3000' };
+const shortMetadataRetention = { 'metadata.max.retention.bytes': '3000' };
 
 export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
   return new SeedRun(options).run();
@@ -133,11 +136,11 @@ class SeedRun {
       world,
       brokerCount: plan.brokerCount,
       properties: {
-        ...(hasSnapshots ? oftenSnapshots : {}),
-        ...(isTrimmed ? soonTrimmed : {}),
-        ...(plan.hasTwoDirectories ? { 'log.dirs': `${mainDirectory},${secondDirectory}` } : {}),
+        ...(hasSnapshots ? frequentSnapshots : {}),
+        ...(isTrimmed ? shortMetadataRetention : {}),
+        ...(plan.hasTwoDirectories ? { 'log.dirs': `${primaryLogDirectory},${secondaryLogDirectory}` } : {}),
         ...(plan.hasSlowMoves ? slowMoves : {}),
-        ...(kinds.includes('skew-clock') ? assignedAtOnce : {}),
+        ...(kinds.includes('skew-clock') ? noAssignmentInterval : {}),
         ...(plan.voters === 'joining' ? { 'controller.quorum.auto.join.enable': 'true' } : {}),
       },
       note,
@@ -194,7 +197,7 @@ class SeedRun {
     };
     this.#history.onEnding = (coordinator) => this.#faults.onMoment(coordinator, 'transaction.ending');
     this.#history.onRecordsDeleted = (leader) => this.#faults.onMoment(leader, 'records.deleted');
-    const directories = plan.hasTwoDirectories ? [mainDirectory, secondDirectory] : [];
+    const directories = plan.hasTwoDirectories ? [primaryLogDirectory, secondaryLogDirectory] : [];
     const { voters, isVoterAdminPatient, sideTopics } = plan;
     const onVoterLeaving = (leader: number): void => this.#faults.onMoment(leader, 'voter.leaving');
     const quorumOptions = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
@@ -289,11 +292,11 @@ class SeedRun {
     } else if (kind === 'directory-fails') {
       // Wait with a timeout, because a broker does not notice the failure of a log directory that it is not using.
       await this.#clients.until(
-        () => this.#faults.hasOfflineDirectory(broker) || this.#world.nowMs > startMs + momentMsMax,
+        () => this.#faults.hasOfflineDirectory(broker) || this.#world.nowMs > startMs + triggerWaitMsMax,
       );
       if (this.#faults.hasOfflineDirectory(broker)) await this.#checkDirectoryFailover(broker);
     } else {
-      await this.#clients.until(() => this.#faults.count > count || this.#world.nowMs > startMs + momentMsMax);
+      await this.#clients.until(() => this.#faults.count > count || this.#world.nowMs > startMs + triggerWaitMsMax);
       const endMs = this.#world.nowMs + forMs;
       await this.#clients.until(() => this.#world.nowMs > endMs);
     }
@@ -308,15 +311,19 @@ class SeedRun {
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
     // The brokers whose metadata has shown the failover. They must never report the old leader or ISR again, although
     // other brokers may still lag behind.
-    const knowing = new Set<number>();
-    for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
-      if (dependent === null) knowing.add(by);
+    const brokersAwareOfFailover = new Set<number>();
+    for (
+      let { dependent, by } = await reliedOn();
+      brokersAwareOfFailover.size === 0;
+      { dependent, by } = await reliedOn()
+    ) {
+      if (dependent === null) brokersAwareOfFailover.add(by);
       this.#clients.waitingFor = `${dependent ?? 'anybody'} not to rely on the failed directory of broker ${broker}`;
     }
     for (const leftMs = this.#world.nowMs; this.#world.nowMs < leftMs + failoverWatchMs;) {
       const { dependent, by } = await reliedOn();
-      if (dependent === null) knowing.add(by);
-      if (typeof dependent !== 'string' || !knowing.has(by)) continue;
+      if (dependent === null) brokersAwareOfFailover.add(by);
+      if (typeof dependent !== 'string' || !brokersAwareOfFailover.has(by)) continue;
       return this.#violation('failed-directory-relied-on', `${dependent}, on broker ${broker}, says broker ${by}`);
     }
   }

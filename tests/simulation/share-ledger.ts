@@ -17,11 +17,11 @@ export class ShareDeliveryTracker {
   /** The records whose acknowledgement was not confirmed, so that it may or may not have taken effect. */
   readonly #unsure = new Set<string>();
   /** Redeliveries of records whose acknowledgement was already confirmed when the fetch started. */
-  readonly #again: Delivery[] = [];
+  readonly #redeliveries: Delivery[] = [];
   readonly #handled = new Set<string>();
 
   done(record: ShareGroupRecord, atMs: number): void {
-    const key = placeOf(record);
+    const key = positionKeyOf(record);
     if (!this.#doneMs.has(key)) this.#doneMs.set(key, atMs);
     this.#handled.add(nameOf(record));
   }
@@ -32,7 +32,8 @@ export class ShareDeliveryTracker {
 
   given(record: ShareGroupRecord, startMs: number, leader: number): void {
     this.#unsure.delete(nameOf(record));
-    if ((this.#doneMs.get(placeOf(record)) ?? Infinity) < startMs) this.#again.push({ record, startMs, leader });
+    if ((this.#doneMs.get(positionKeyOf(record)) ?? Infinity) < startMs)
+      this.#redeliveries.push({ record, startMs, leader });
   }
 
   isHandled(record: RecordName): boolean {
@@ -47,8 +48,8 @@ export class ShareDeliveryTracker {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>
       inSync.findLast((fact) => fact.topic === topic && fact.partition === record.partition && fact.atMs <= startMs)
         ?.leader === leader;
-    return this.#again.filter(isLeading).map(({ record, startMs, leader }) => {
-      const doneMs = this.#doneMs.get(placeOf(record)) ?? 0;
+    return this.#redeliveries.filter(isLeading).map(({ record, startMs, leader }) => {
+      const doneMs = this.#doneMs.get(positionKeyOf(record)) ?? 0;
       const what = `${topic}-${record.partition} offset ${record.offset} (${nameOf(record)})`;
       return `${what}: done with at ${doneMs.toFixed(0)} ms, given again by broker ${leader}, asked at ${startMs.toFixed(0)} ms`;
     });
@@ -59,6 +60,6 @@ function nameOf({ producer, number }: RecordName): string {
   return `${producer}#${number}`;
 }
 
-function placeOf(record: ShareGroupRecord): string {
+function positionKeyOf(record: ShareGroupRecord): string {
   return `${record.partition}:${record.offset}:${nameOf(record)}`;
 }

@@ -5,7 +5,7 @@ import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
 import type { NodeFailure, SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { isBitFlipDetectable } from './flippable.ts';
-import { hasCleanShutdownMarker, areAllLogDirsMarkedClean, mainDirectory } from './log-directories.ts';
+import { hasCleanShutdownMarker, areAllLogDirsMarkedClean, primaryLogDirectory } from './log-directories.ts';
 import { clientPortOf, controllerPortOf } from './ports.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
@@ -41,7 +41,7 @@ const properties = {
   'process.roles': 'broker,controller',
   'controller.listener.names': 'CONTROLLER',
   'inter.broker.listener.name': 'PLAINTEXT',
-  'log.dirs': mainDirectory,
+  'log.dirs': primaryLogDirectory,
   // Every client is a super user. The authorizer is enabled only so that ACLs can be stored in the metadata.
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS',
@@ -118,11 +118,11 @@ export class SimulatedBrokers {
   /** Brokers in a controlled shutdown. */
   readonly #stopping = new Set<number>();
   /** Brokers whose disk has failed since they started, and that are therefore allowed to exit. */
-  readonly #excused = new Set<number>();
+  readonly #allowedToExit = new Set<number>();
   /**
    * Each broker's incarnation number, so that the exit of an earlier incarnation is not attributed to the current one.
    */
-  readonly #lives = new Map<number, number>();
+  readonly #incarnations = new Map<number, number>();
 
   constructor(options: SimulatedBrokersOptions) {
     this.#options = options;
@@ -155,11 +155,11 @@ export class SimulatedBrokers {
     const { world } = this.#options;
     this.#wanted.add(id);
     if (world.isAlive(id) && (this.#running.has(id) || this.#starting.has(id))) return;
-    this.#excused.delete(id);
+    this.#allowedToExit.delete(id);
     // The broker may exit if its whole disk has a fault. If only one log directory has failed, it must still start.
-    if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#excused.add(id);
-    const life = (this.#lives.get(id) ?? 0) + 1;
-    this.#lives.set(id, life);
+    if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#allowedToExit.add(id);
+    const life = (this.#incarnations.get(id) ?? 0) + 1;
+    this.#incarnations.set(id, life);
     this.#options.onStart(id, life === 1 || areAllLogDirsMarkedClean(world.disk(id)));
     this.#starting.add(id);
     this.#running.delete(id);
@@ -183,12 +183,12 @@ export class SimulatedBrokers {
     const config = { properties: this.#properties(id), clusterId: 'simulated-cluster-id-1', logFile: null };
     try {
       const broker = await startBroker({ ...config, telemetryIntervalMs: 0 }, runtime, channel, log);
-      if (this.#lives.get(id) !== life || !world.isAlive(id)) return;
+      if (this.#incarnations.get(id) !== life || !world.isAlive(id)) return;
       this.#starting.delete(id);
       this.#running.set(id, broker);
       this.#options.onRunning?.(id);
     } catch (error) {
-      if (this.#lives.get(id) !== life || !world.isAlive(id)) return;
+      if (this.#incarnations.get(id) !== life || !world.isAlive(id)) return;
       world.kill(id);
       this.ended({ nodeId: id, atMs: world.nowMs, error });
     }
@@ -203,19 +203,19 @@ export class SimulatedBrokers {
     note('supervisor', `broker ${id} ended itself: ${error instanceof Error ? error.message : String(error)}`);
     // If the broker exits because it ran out of file descriptors, its error message must say so. An operator could not
     // find that cause on the disk.
-    const isMute = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
-    if (!this.#excused.has(id) || isMute) onBrokenBroker(id, error);
+    const omitsCause = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
+    if (!this.#allowedToExit.has(id) || omitsCause) onBrokenBroker(id, error);
     world.at(world.nowMs + startRetryMs, () => {
       if (this.#wanted.has(id)) this.ensureStarted(id);
     });
   }
 
   excuse(id: number): void {
-    this.#excused.add(id);
+    this.#allowedToExit.add(id);
   }
 
   kill(id: number): void {
-    this.#gone(id);
+    this.#markStopped(id);
     this.#options.world.kill(id);
   }
 
@@ -223,10 +223,10 @@ export class SimulatedBrokers {
     const { world, onCleanMarkerReappeared: onNoteBack } = this.#options;
     // A running broker has already deleted its clean shutdown marker. Check that the power loss does not bring the
     // marker back.
-    const hadTakenNote = this.isRunning(id) && !this.#stopping.has(id);
-    this.#gone(id);
+    const hadRemovedMarker = this.isRunning(id) && !this.#stopping.has(id);
+    this.#markStopped(id);
     world.crash(id, { torn: true });
-    if (hadTakenNote && hasCleanShutdownMarker(world.disk(id))) onNoteBack?.(id);
+    if (hadRemovedMarker && hasCleanShutdownMarker(world.disk(id))) onNoteBack?.(id);
   }
 
   /** Stops the broker with a power loss and replaces its disk with an empty one. */
@@ -242,12 +242,12 @@ export class SimulatedBrokers {
     const broker = this.#running.get(id);
     if (this.#stopping.has(id)) return;
     if (broker === undefined || !world.isAlive(id)) return this.kill(id);
-    const life = this.#lives.get(id);
+    const life = this.#incarnations.get(id);
     this.#wanted.delete(id);
     this.#stopping.add(id);
     world.runtimeFor(id).clock.soon(() => {
       const end = (): void => {
-        if (this.#lives.get(id) !== life) return;
+        if (this.#incarnations.get(id) !== life) return;
         this.#options.note('supervisor', `broker ${id} has stopped in order`);
         // The broker may have been asked to start again while it was stopping.
         const isWanted = this.#wanted.has(id);
@@ -273,12 +273,12 @@ export class SimulatedBrokers {
     hurry();
   }
 
-  #gone(id: number): void {
+  #markStopped(id: number): void {
     this.#wanted.delete(id);
     this.#running.delete(id);
     this.#stopping.delete(id);
     this.#starting.delete(id);
-    this.#lives.set(id, (this.#lives.get(id) ?? 0) + 1);
+    this.#incarnations.set(id, (this.#incarnations.get(id) ?? 0) + 1);
   }
 
   #properties(id: number): Record<string, string> {

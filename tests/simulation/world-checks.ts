@@ -15,7 +15,7 @@ type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' 
  * An ISR expansion is checked against the disks only if its event is at most this old. An older event comes from a node
  * that was frozen, and the disks may have changed since.
  */
-const lateMs = 100;
+const eventAgeMsMax = 100;
 const compactedTopic = 'table';
 type InSync = { readonly sinceMs: number; readonly size: number };
 export type ViolationReporter = (rule: string, message: string) => void;
@@ -40,8 +40,8 @@ export class ClusterInvariantChecks {
   /**
    * The time of each replica's last truncation. A truncation can make the replica forget a producer's recent batches.
    */
-  readonly #memories = new Map<string, number>();
-  readonly #lives = new Map<number, number>();
+  readonly #truncationTimes = new Map<string, number>();
+  readonly #startTimes = new Map<number, number>();
   /**
    * The brokers that have registered since their last start. Until a broker registers, any ISR change that names it
    * refers to its previous process.
@@ -51,7 +51,7 @@ export class ClusterInvariantChecks {
    * The cases in which a replica was added to an ISR while it was down, unregistered or offline. A second such case for
    * the same replica, broker start and leader epoch is a violation.
    */
-  readonly #joinedAway = new Set<string>();
+  readonly #joinedWhileDown = new Set<string>();
 
   /** The latest report from each partition's leader. */
   readonly #leaders = new Map<string, { readonly leaderEpoch: number; readonly highWatermark: number }>();
@@ -76,7 +76,7 @@ export class ClusterInvariantChecks {
     this.#suspected.push({ leader, key, known, message: `${what}, asked at ${startMs.toFixed(0)} ms` });
   }
 
-  #judge(leader: number): void {
+  #resolveSuspectedAcks(leader: number): void {
     const suspected = this.#suspected.filter((each) => each.leader === leader);
     if (suspected.length === 0) return;
     this.#suspected = this.#suspected.filter((each) => each.leader !== leader);
@@ -90,11 +90,14 @@ export class ClusterInvariantChecks {
    * broker is expected to detect duplicates only of batches sent after that time.
    */
   remembersSinceMs(broker: number, partition: string): number {
-    return Math.max(this.#lives.get(broker) ?? 0, this.#memories.get(`${partition} on broker ${broker}`) ?? 0);
+    return Math.max(
+      this.#startTimes.get(broker) ?? 0,
+      this.#truncationTimes.get(`${partition} on broker ${broker}`) ?? 0,
+    );
   }
 
   onStart(broker: number, atMs: number): void {
-    this.#lives.set(broker, atMs);
+    this.#startTimes.set(broker, atMs);
     this.#registered.delete(broker);
     for (const known of [this.#inSync, this.#logEnds]) {
       for (const name of [...known.keys()]) if (name.endsWith(` on broker ${broker}`)) known.delete(name);
@@ -117,16 +120,16 @@ export class ClusterInvariantChecks {
     for (const name of report.removedReplicas) this.#logEnds.delete(`${name} on broker ${broker}`);
     for (const replica of report.replicas) this.#onReplica(broker, life, replica, atMs);
     if (report.quorum !== null) this.#onQuorum(broker, report.quorum.epoch);
-    this.#judge(broker);
+    this.#resolveSuspectedAcks(broker);
   }
 
   #onEvent(broker: number, { entry }: JournalEvent, atMs: number, ageMs: number): void {
     if (entry.kind === 'replica.truncated') {
       const name = `${entry.topic}-${entry.partition} on broker ${broker}`;
-      this.#memories.set(name, atMs);
+      this.#truncationTimes.set(name, atMs);
       this.#logEnds.delete(name);
     }
-    if (entry.kind === 'partition.isrExpanded' && ageMs <= lateMs) this.#onJoined(entry);
+    if (entry.kind === 'partition.isrExpanded' && ageMs <= eventAgeMsMax) this.#onJoined(entry);
     if (entry.kind === 'quorum.leaderElected') {
       this.#atMostOne('two-quorum-leaders', this.#quorumLeaders, entry.epoch, entry.leader, `epoch ${entry.epoch}`);
     }
@@ -158,9 +161,9 @@ export class ClusterInvariantChecks {
     for (const broker of changed) {
       const disk = this.#diskInUse(broker);
       if (disk === null || !this.#registered.has(broker) || isReplicaOffline(disk, name)) {
-        const key = `${name} broker ${broker} after its life from ${this.#lives.get(broker) ?? 0}, epoch ${leaderEpoch}`;
-        if (this.#joinedAway.has(key)) this.#report('joined-while-away', `${name}: broker ${broker} twice`);
-        this.#joinedAway.add(key);
+        const key = `${name} broker ${broker} after its life from ${this.#startTimes.get(broker) ?? 0}, epoch ${leaderEpoch}`;
+        if (this.#joinedWhileDown.has(key)) this.#report('joined-while-away', `${name}: broker ${broker} twice`);
+        this.#joinedWhileDown.add(key);
         continue;
       }
       const end = logEndOf(disk, name);

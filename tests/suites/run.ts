@@ -127,7 +127,7 @@ function parentOf(pid: number): number {
   return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
 }
 
-async function killInTheMiddle(path: string, suite: Suite): Promise<void> {
+async function killRunnerMidTest(path: string, suite: Suite): Promise<void> {
   const { done } = test(path, suite.test);
   await eventually('the cluster starts', () => running().some(({ brokers }) => brokers.length === 3), 120_000);
   const [cluster] = running();
@@ -163,7 +163,7 @@ try {
       const [code, output] = await test(path, suite.test).done;
       if (code !== 0) throw new Error(output);
     });
-    if (suite.isBound) await check(`${name}: killed, nothing is left`, () => killInTheMiddle(path, suite));
+    if (suite.isBound) await check(`${name}: killed, nothing is left`, () => killRunnerMidTest(path, suite));
   }
   if ((wanted.length === 0 && process.getuid?.() === 0) || wanted.includes('namespace')) {
     await check('a client in a network namespace of its own', () => checkClientInNamespace(checkout));

@@ -42,9 +42,9 @@ const defaultRules: RunOptions =
     : { rules: Object.fromEntries(colourRules.map((rule) => [rule, { enabled: false }])) };
 
 /** Runs axe and returns one line per violated rule. */
-async function faultsOf(page: Page, context: ElementContext, options: RunOptions): Promise<readonly string[]> {
-  const isThere = await page.evaluate('typeof axe === "object"');
-  if (isThere !== true) await page.evaluate(quickAxe);
+async function findViolations(page: Page, context: ElementContext, options: RunOptions): Promise<readonly string[]> {
+  const isAxeLoaded = await page.evaluate('typeof axe === "object"');
+  if (isAxeLoaded !== true) await page.evaluate(quickAxe);
   // Finish CSS transitions first, so that contrast is not measured on an intermediate color.
   await page.evaluate('document.getAnimations().forEach((each) => each instanceof CSSTransition && each.finish())');
   return page.evaluate(
@@ -74,7 +74,7 @@ export async function expectAccessible(
     resultTypes: ['violations'],
     ...(rules.length === 0 ? defaultRules : { runOnly: [...rules] }),
   };
-  expect(await faultsOf(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
+  expect(await findViolations(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
 }
 
 /**

@@ -21,10 +21,10 @@ export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
     let isClosed = false;
     const watchers = new Set<() => void>();
     const changed = (): void => watchers.forEach((watch) => watch());
-    const when = <T>(look: () => T | null): Promise<T> =>
+    const when = <T>(check: () => T | null): Promise<T> =>
       new Promise((found) => {
         const watch = (): void => {
-          const value = look();
+          const value = check();
           if (value === null) return;
           watchers.delete(watch);
           found(value);

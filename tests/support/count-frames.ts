@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
  * Returns two live counters: the page's sent WebSocket frames that contain `text`, and its received cluster updates.
  * Call it before the page navigates.
  */
-export function countFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
+export function countWebSocketFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
   const seen = { sent: 0, deltas: 0 };
   page.on('websocket', (socket) => {
     socket.on('framesent', ({ payload }) => (seen.sent += String(payload).includes(text) ? 1 : 0));

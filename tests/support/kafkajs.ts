@@ -45,20 +45,20 @@ export type ConsumedRecord = {
   readonly value: string;
 };
 
-const passing = ['LEADER_NOT_AVAILABLE', 'NOT_LEADER_FOR_PARTITION'];
+const leadershipErrors = ['LEADER_NOT_AVAILABLE', 'NOT_LEADER_FOR_PARTITION'];
 
 /**
  * Returns the high watermark of each partition. It retries on leadership errors, which are normal right after an
  * election and which kafkajs does not retry itself.
  */
-async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>> {
+async function fetchHighWatermarks(admin: Admin, topic: string): Promise<Map<number, number>> {
   let ends = new Map<number, number>();
   await eventually(`the leaders of ${topic} know its end`, async () => {
     try {
       ends = new Map((await admin.fetchTopicOffsets(topic)).map((each) => [each.partition, Number(each.high)]));
       return true;
     } catch (error) {
-      if (passing.includes((error as { type?: string }).type ?? '')) return false;
+      if (leadershipErrors.includes((error as { type?: string }).type ?? '')) return false;
       throw error;
     }
   });
@@ -73,7 +73,7 @@ export async function readAllRecords(
 ): Promise<ConsumedRecord[]> {
   const admin = kafka.admin();
   await admin.connect();
-  const ends = await endsOf(admin, topic);
+  const ends = await fetchHighWatermarks(admin, topic);
   await admin.disconnect();
   const records: ConsumedRecord[] = [];
   const open = new Set([...ends].filter(([, end]) => end > 0).map(([partition]) => partition));

@@ -32,12 +32,12 @@ export async function readPartition(messages: MessageHandlers, topic: string): P
   const found: MessageRecord[] = [];
   let positions = [...begin.positions];
   for (let atEnd = false; !atEnd;) {
-    const question = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
+    const query = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
     const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: untruncatedPreviewBytes };
-    const answer = await messages['messages.read']({ ...question, ...limits });
-    found.push(...answer.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
-    positions = [...answer.positions];
-    ({ atEnd } = answer);
+    const response = await messages['messages.read']({ ...query, ...limits });
+    found.push(...response.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
+    positions = [...response.positions];
+    ({ atEnd } = response);
   }
   return found;
 }

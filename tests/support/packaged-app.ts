@@ -12,7 +12,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /**
  * The sentinel before the fuses in Electron's executable. It is followed by a version, a count and one byte per fuse.
  */
-const fuseMark = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
+const fuseSentinel = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const fuseNames = [
   'runAsNode',
   'enableCookieEncryption',
@@ -49,14 +49,14 @@ export type PackagedApp = {
   readonly main: string;
 };
 
-export async function packApp(directory: string): Promise<PackagedApp> {
+export async function packageAppWithStubElectron(directory: string): Promise<PackagedApp> {
   const stub = writeStub(join(directory, 'electron'));
   const { told, env } = writeDebianStub(directory);
-  const { built, log } = await packOn(stub, directory, ['deb'], env);
+  const { built, log } = await runElectronBuilder(stub, directory, ['deb'], env);
   const resources = join(built, 'resources');
-  const laidOut = join(directory, 'app', 'app.asar');
-  const { packed, unpacked } = extract(join(resources, 'app.asar'), laidOut);
-  cpSync(join(resources, 'app.asar.unpacked'), `${laidOut}.unpacked`, { recursive: true });
+  const extractedApp = join(directory, 'app', 'app.asar');
+  const { packed, unpacked } = extract(join(resources, 'app.asar'), extractedApp);
+  cpSync(join(resources, 'app.asar.unpacked'), `${extractedApp}.unpacked`, { recursive: true });
   return {
     log,
     packed,
@@ -64,16 +64,16 @@ export async function packApp(directory: string): Promise<PackagedApp> {
     resources: readdirSync(resources),
     fuses: readFuses(join(built, 'highwater')),
     debian: readFileSync(told, 'utf8').split('\n'),
-    main: join(laidOut, 'dist/electron/main.cjs'),
+    main: join(extractedApp, 'dist/electron/main.cjs'),
   };
 }
 
 /** Packages the app with the Electron distribution in `electronDist`, and returns the path of its executable. */
-export async function packExecutable(electronDist: string, directory: string): Promise<string> {
-  return join((await packOn(electronDist, directory)).built, 'highwater');
+export async function packageAppWithElectron(electronDist: string, directory: string): Promise<string> {
+  return join((await runElectronBuilder(electronDist, directory)).built, 'highwater');
 }
 
-async function packOn(
+async function runElectronBuilder(
   electronDist: string,
   directory: string,
   target: readonly string[] = ['--dir'],
@@ -93,7 +93,7 @@ function writeStub(directory: string): string {
   // The stub's fuses start at the opposite of their desired values, so that the test notices if packaging leaves them
   // unchanged. The exception is enableCookieEncryption, which starts enabled.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
-  writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseMark}`), fuses]));
+  writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseSentinel}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);
   return directory;
 }
@@ -148,6 +148,6 @@ function extract(archive: string, target: string): { packed: string[]; unpacked:
 
 function readFuses(executable: string): Record<string, boolean> {
   const bytes = readFileSync(executable);
-  const start = bytes.indexOf(fuseMark) + fuseMark.length + 2;
+  const start = bytes.indexOf(fuseSentinel) + fuseSentinel.length + 2;
   return Object.fromEntries(fuseNames.map((name, index) => [name, bytes[start + index] === 0x31]));
 }

@@ -197,19 +197,19 @@ export class ScriptedController {
     }
     const topics = request.topics.map(({ topicId, partitions }) => ({
       topicId,
-      partitions: partitions.map((asked) => {
-        const known = this.partitions.get(`${topicId}:${asked.partitionIndex}`);
-        const errorCode = this.judgeOne(toBrokerId(request.brokerId), known, asked);
+      partitions: partitions.map((requested) => {
+        const known = this.partitions.get(`${topicId}:${requested.partitionIndex}`);
+        const errorCode = this.judgeOne(toBrokerId(request.brokerId), known, requested);
         const now =
           errorCode === ErrorCode.NONE && known !== undefined
             ? this.change(
                 known,
                 known.leader,
-                asked.newIsrWithEpochs.map(({ brokerId }) => toBrokerId(brokerId)),
+                requested.newIsrWithEpochs.map(({ brokerId }) => toBrokerId(brokerId)),
               )
             : known;
         return {
-          partitionIndex: asked.partitionIndex,
+          partitionIndex: requested.partitionIndex,
           errorCode,
           leaderId: now?.leader ?? -1,
           leaderEpoch: now?.leaderEpoch ?? -1,
@@ -225,13 +225,13 @@ export class ScriptedController {
   private judgeOne(
     from: BrokerId,
     known: PartitionAssignment | undefined,
-    asked: AlterPartitionRequest['topics'][number]['partitions'][number],
+    requested: AlterPartitionRequest['topics'][number]['partitions'][number],
   ): number {
     if (known === undefined) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-    if (asked.leaderEpoch < known.leaderEpoch) return ErrorCode.FENCED_LEADER_EPOCH;
+    if (requested.leaderEpoch < known.leaderEpoch) return ErrorCode.FENCED_LEADER_EPOCH;
     if (known.leader !== from) return ErrorCode.INVALID_REQUEST;
-    if (asked.partitionEpoch < known.partitionEpoch) return ErrorCode.INVALID_UPDATE_VERSION;
-    for (const { brokerId, brokerEpoch } of asked.newIsrWithEpochs) {
+    if (requested.partitionEpoch < known.partitionEpoch) return ErrorCode.INVALID_UPDATE_VERSION;
+    for (const { brokerId, brokerEpoch } of requested.newIsrWithEpochs) {
       const broker = this.brokers.get(toBrokerId(brokerId));
       if (broker === undefined || broker.isFenced || (brokerEpoch !== -1 && brokerEpoch !== broker.epoch))
         return ErrorCode.INELIGIBLE_REPLICA;

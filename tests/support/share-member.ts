@@ -46,17 +46,17 @@ export class ShareMember {
     client.close();
     client = await RawClient.connect(`${coordinator.host}:${coordinator.port}`);
     const join = { groupId, memberId, memberEpoch: joinEpoch, subscribedTopicNames: [topic] };
-    let answer = await client.ask(shareGroupHeartbeatApi, 1, join);
+    let response = await client.ask(shareGroupHeartbeatApi, 1, join);
     await eventually('the member has partitions', async () => {
-      if ((answer.assignment?.topicPartitions.length ?? 0) > 0) return true;
-      const isIn = answer.errorCode === ErrorCode.NONE;
-      answer = await client.ask(shareGroupHeartbeatApi, 1, {
+      if ((response.assignment?.topicPartitions.length ?? 0) > 0) return true;
+      const isIn = response.errorCode === ErrorCode.NONE;
+      response = await client.ask(shareGroupHeartbeatApi, 1, {
         ...join,
-        memberEpoch: isIn ? answer.memberEpoch : joinEpoch,
+        memberEpoch: isIn ? response.memberEpoch : joinEpoch,
       });
       return false;
     });
-    return new ShareMember(client, groupId, memberId, answer.memberEpoch, answer.heartbeatIntervalMs);
+    return new ShareMember(client, groupId, memberId, response.memberEpoch, response.heartbeatIntervalMs);
   }
 
   async leave(): Promise<void> {
@@ -67,7 +67,7 @@ export class ShareMember {
 
   async #heartbeat(memberEpoch: number): Promise<number> {
     const body = { groupId: this.#groupId, memberId: this.#memberId, memberEpoch, subscribedTopicNames: null };
-    const answer = await this.#client.ask(shareGroupHeartbeatApi, 1, body);
-    return answer.errorCode === ErrorCode.NONE ? answer.memberEpoch : memberEpoch;
+    const response = await this.#client.ask(shareGroupHeartbeatApi, 1, body);
+    return response.errorCode === ErrorCode.NONE ? response.memberEpoch : memberEpoch;
   }
 }

@@ -3,7 +3,7 @@
 import type { Producer } from 'kafkajs';
 
 /** Writes numbered records to every partition until stopped, and remembers which ones were acknowledged. */
-export class SteadyWriter {
+export class ContinuousProducer {
   readonly acknowledged: readonly string[][];
   readonly #topic: string;
   readonly #producer: Producer;

@@ -86,7 +86,7 @@ async function compact(cluster: SmokeTestCluster): Promise<string> {
  * Repeatedly deletes a topic right after writing to it, while a rolled segment may still be open for syncing. Windows
  * cannot rename a directory that contains an open file, and the brokers must survive this.
  */
-async function deleteAgainAndAgain(cluster: SmokeTestCluster): Promise<void> {
+async function deleteTopicRepeatedly(cluster: SmokeTestCluster): Promise<void> {
   const topic = 'short-lived';
   for (const round of [1, 2, 3]) {
     await cluster.createTopic(topic, { 'segment.ms': '1' });
@@ -140,7 +140,7 @@ try {
   });
   await check('compaction', () => compact(running()));
   await check('a topic that is deleted right after it was written, and made anew', () =>
-    deleteAgainAndAgain(running()),
+    deleteTopicRepeatedly(running()),
   );
   await check('the page', () => showPage(running().ready.uiUrl ?? ''));
   await check('all killed, and started again on the same data', async () => {

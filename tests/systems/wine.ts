@@ -45,13 +45,13 @@ export function setUpWineSystem(given: string): SystemUnderTest {
   };
 }
 
-const isThere = (program: string): boolean =>
+const isInstalled = (program: string): boolean =>
   spawnSync(program, ['--version'], { stdio: 'ignore' }).error === undefined;
 
 function requireWine(): void {
-  if (isThere('wine')) return;
+  if (isInstalled('wine')) return;
   const install = ['install', '-y', '--no-install-recommends', 'wine', 'wine64'];
-  if (process.getuid?.() !== 0 || !isThere('apt-get')) {
+  if (process.getuid?.() !== 0 || !isInstalled('apt-get')) {
     throw new Error(`Wine is missing. Install it, on Debian and Ubuntu with: sudo apt-get ${install.join(' ')}`);
   }
   console.log('installs Wine');
@@ -60,7 +60,7 @@ function requireWine(): void {
 }
 
 function fetchNode(target: string): void {
-  const program = ['micromamba', 'mamba', 'conda'].find(isThere);
+  const program = ['micromamba', 'mamba', 'conda'].find(isInstalled);
   if (program === undefined) {
     throw new Error('micromamba is missing: it fetches Node.js for Windows. Or unpack that into the folder as node/');
   }
@@ -85,7 +85,7 @@ function fetchNode(target: string): void {
  * modules cannot load and Highwater uses its fallbacks.
  */
 function addRandomLibrary(target: string): void {
-  if (existsSync(target) || !isThere(compiler)) return;
+  if (existsSync(target) || !isInstalled(compiler)) return;
   const source = join(process.cwd(), 'tests/systems/process-prng.c');
   execFileSync(compiler, ['-shared', '-o', target, source, '-ladvapi32'], { stdio: 'inherit' });
 }

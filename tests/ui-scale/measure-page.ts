@@ -11,7 +11,7 @@ declare const requestAnimationFrame: (act: (nowMs: number) => void) => void;
 export type FrameTimes = { readonly count: number; readonly p50: number; readonly p95: number; readonly worst: number };
 
 /** Waits until a growing list is more than twice as tall as its viewport, so that it can be scrolled. */
-export async function untilScrollable(page: Page, selector: string): Promise<void> {
+export async function waitUntilScrollable(page: Page, selector: string): Promise<void> {
   await page.waitForFunction((selector) => {
     const scroller = document.querySelector(selector);
     return scroller !== null && scroller.scrollHeight > 2 * scroller.clientHeight;
@@ -59,14 +59,14 @@ export async function measureOpenMs(page: Page, hash: string, selector: string):
       new Promise<number>((resolve, reject) => {
         const begin = performance.now();
         location.hash = hash;
-        const look = (): void => {
+        const checkPainted = (): void => {
           if (document.querySelector(selector) !== null) {
             // Wait one more frame, by which time the element has been painted.
             requestAnimationFrame(() => resolve(performance.now() - begin));
           } else if (performance.now() - begin > 20_000) reject(new Error(`${hash} never showed ${selector}`));
-          else requestAnimationFrame(look);
+          else requestAnimationFrame(checkPainted);
         };
-        look();
+        checkPainted();
       }),
     { hash, selector },
   );

@@ -32,7 +32,7 @@ import {
   measureScrollFrameTimes,
   measureOpenMs,
   readPageCpuAndHeap,
-  untilScrollable,
+  waitUntilScrollable,
 } from './measure-page.ts';
 import { scrollableLists, measuredScreens } from './places.ts';
 
@@ -130,7 +130,7 @@ try {
 if (values['write-docs'] === true) writeReportResults('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
-  await untilScrollable(page, selector);
+  await waitUntilScrollable(page, selector);
   const before = await readPageCpuAndHeap(session);
   const [frames, busy] = await Promise.all([
     measureScrollFrameTimes(page, selector, 80, scrollMs),

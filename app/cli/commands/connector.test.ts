@@ -6,7 +6,7 @@ import { writeConnectAccess } from '../../../main/connect/connect-file.ts';
 import type { ExternalSettings } from '../../../main/contract/connection-views.ts';
 import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-file.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { FakeConnectWorker, recordedPassword } from '../../../tests/support/connect/recorded-worker.ts';
+import { FakeConnectWorker, recordedConnectorPassword } from '../../../tests/support/connect/recorded-worker.ts';
 import { runCaptured } from '../console.test-kit.ts';
 import { plaintextConnection } from '../target/login-options.ts';
 import { run } from './connector.ts';
@@ -48,7 +48,7 @@ test("list and describe show a connector's overall state and the cause of its fa
   const outputs = [await connector('describe db --trace'), await connector('describe db --json')];
   expect(outputs[0]?.stdout).toMatch(/db\.password +\[hidden\][^]*at demo\.DemoSource/);
   expect(JSON.parse(outputs[1]?.stdout ?? '')).toMatchObject({ connector: { state: 'degraded' } });
-  for (const { stdout } of outputs) expect(stdout).not.toContain(recordedPassword);
+  for (const { stdout } of outputs) expect(stdout).not.toContain(recordedConnectorPassword);
   expect(await connector('describe nope')).toMatchObject({ code: 1, stderr: 'there is no connector nope' });
 });
 

@@ -4,7 +4,7 @@
 import {
   createOauthbearerSaslMechanism,
   TokenRefused,
-  type BearerToken,
+  type ValidatedBearerToken,
 } from '../../wire/net/sasl/oauthbearer-mechanism.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
@@ -42,7 +42,7 @@ export function createOauthbearerMechanism(startup: OauthbearerSetupOptions): Sa
   return createOauthbearerSaslMechanism({ validate, sessionMsMax, log });
 }
 
-type Validate = (token: string) => BearerToken;
+type Validate = (token: string) => ValidatedBearerToken;
 
 function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
   const option = (name: string): string => options.get(`unsecuredValidator${name}`)?.trim() ?? '';

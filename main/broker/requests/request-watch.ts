@@ -4,7 +4,7 @@
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestTrace } from '../../wire/net/request-tap.ts';
-import type { OpenedRequest, RequestSource } from '../../wire/net/router.ts';
+import type { DecodedRequest, RequestSource } from '../../wire/net/router.ts';
 import type { RpcServer } from '../../wire/net/server.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
@@ -92,7 +92,7 @@ export class RequestMonitor implements RequestTap {
     this.#reports = [];
   }
 
-  begin(request: OpenedRequest): RequestTrace | null {
+  begin(request: DecodedRequest): RequestTrace | null {
     const { context } = request;
     const watched = this.#connections.get(context.connectionId) ?? this.#watched(context);
     const { report } = watched;
@@ -153,14 +153,14 @@ export class RequestMonitor implements RequestTap {
     return this.#clock.monotonicMs();
   }
 
-  captureRequest({ context, body, route }: OpenedRequest): CapturedBytes | null {
+  captureRequest({ context, body, route }: DecodedRequest): CapturedBytes | null {
     if (this.#capturedChars >= capturedCharsMax || secretRequestApis.has(route.api.key)) return null;
     const { records } = route.api.key === ApiKey.Produce ? findErrorsAndRecords(body as object) : nothing;
     return this.#counted(captureFrame(context.requestFrame, records));
   }
 
   captureResponse(
-    { context, route }: OpenedRequest,
+    { context, route }: DecodedRequest,
     encodedResponse: EncodedChunks,
     records: readonly Buffer[],
   ): CapturedBytes | null {
@@ -194,7 +194,7 @@ export class RequestMonitor implements RequestTap {
   }
 
   #watched(
-    client: Pick<OpenedRequest['context'], 'connectionId' | 'clientAddress' | 'principal' | 'clientSoftware'> & {
+    client: Pick<DecodedRequest['context'], 'connectionId' | 'clientAddress' | 'principal' | 'clientSoftware'> & {
       readonly clientId: string | null;
       readonly listenerName: string;
     },
@@ -261,7 +261,7 @@ class Trace implements RequestTrace {
   isDescribed = false;
   request: CapturedBytes | null = null;
   readonly #watch: RequestMonitor;
-  readonly #opened: OpenedRequest;
+  readonly #opened: DecodedRequest;
   readonly #number: number;
   #isReported = false;
   #waitsMs: number | null = null;
@@ -269,7 +269,7 @@ class Trace implements RequestTrace {
   #found = nothing;
   #throttleMs = 0;
 
-  constructor(watch: RequestMonitor, watched: Watched, opened: OpenedRequest, number: number, startedMs: number) {
+  constructor(watch: RequestMonitor, watched: Watched, opened: DecodedRequest, number: number, startedMs: number) {
     this.#watch = watch;
     this.watched = watched;
     this.#opened = opened;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
-import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
+import { DecimalValue, DecodedProtoMessage, TimeValue } from '../../serde/schemas/typed-values.ts';
 import { compileFilter, FilterError, type FilterScope } from './filter-expression.ts';
 
 const exact = parseJsonWithExactNumbers('{"big":1669859068457630241,"price":1.10}') as object;
@@ -129,7 +129,7 @@ const typed = new Map<string, unknown>([
   ['clock', new TimeValue('11:42:00.000')],
   ['json', '2024-08-14T01:00:00+02:00'],
   ['text', '2024-08-13'],
-  ['seat', new MembersWithDefaults(new Map([['stock', 0]]))],
+  ['seat', new DecodedProtoMessage(new Map([['stock', 0]]))],
 ]);
 
 test.each([

@@ -4,7 +4,7 @@
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
-import { DecimalValue, DurationValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
+import { DecimalValue, DurationValue, DecodedProtoMessage, TimeValue } from '../../serde/schemas/typed-values.ts';
 import { DateLiteral, timeValueToMilliseconds, quoteForMessage, compareAsTimes } from './filter-time-values.ts';
 
 export const comparisonOperators: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
@@ -106,7 +106,7 @@ function isPresent(value: unknown): boolean {
 
 export function memberOf(value: unknown, name: unknown): unknown {
   const key = textOf(name);
-  if (value instanceof MembersWithDefaults && !value.has(key)) return value.defaults.get(key);
+  if (value instanceof DecodedProtoMessage && !value.has(key)) return value.defaults.get(key);
   if (value instanceof Map) return value.get(key);
   if (Array.isArray(value)) return value[Number(key)];
   return isContainer(value) && Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;

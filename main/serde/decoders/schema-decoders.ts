@@ -17,8 +17,8 @@ import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
-import { MessageTypes } from '../schemas/protobuf/message-types.ts';
-import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
+import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
+import { decodeProtobufWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
 import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeGlue, formatDecoders } from './format-decoders.ts';
@@ -62,7 +62,7 @@ const builtIn: readonly Decoder[] = [
     label: 'Protobuf, no schema',
     decode: (bytes, isCut) =>
       decodeOrFallBackToHex(bytes, isCut, () => ({
-        value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from),
+        value: decodeProtobufWithoutSchema(bytes, parseProtobufFraming(bytes).from),
         format: 'Protobuf',
         note: null,
       })),
@@ -105,7 +105,7 @@ export function checkSchema(
   text: string,
 ): { problem: string | null; messages: readonly string[] } {
   try {
-    if (kind === 'protobuf') return { problem: null, messages: new MessageTypes(text).names };
+    if (kind === 'protobuf') return { problem: null, messages: new ProtoMessageTypes(text).names };
     if (kind === 'json') parseJsonSchemaDocument(text);
     else parseAvroDocument(text);
     return { problem: null, messages: [] };
@@ -182,7 +182,7 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
 }
 
 function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValue {
-  const types = new MessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
+  const types = new ProtoMessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
   const reader = new ProtoReader(types);
   let glueNames: readonly string[] | null = null;
   const readGlue = (bytes: Uint8Array): DecodedValue => {

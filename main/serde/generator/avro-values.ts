@@ -4,7 +4,7 @@ import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { wrapInBranchNameIfNeeded } from '../schemas/avro/chosen-branch.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
-import { hexText } from '../schemas/byte-reader.ts';
+import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import type { FieldValueGenerator } from './field-values.ts';
@@ -57,7 +57,7 @@ export function generateAvroValue(
       if (resolved.symbols.length === 0) throw new InvalidSchema(`enum ${resolved.name.name} has no symbols`);
       return values.pick(resolved.symbols);
     case 'fixed':
-      return hexText(values.random.bytes(resolved.size));
+      return formatPrefixedHex(values.random.bytes(resolved.size));
     case 'null':
       return null;
     case 'boolean':
@@ -71,7 +71,7 @@ export function generateAvroValue(
     case 'double':
       return new JsonNumber(values.number(name, { isWhole: false, min: -Infinity, max: Infinity }));
     case 'bytes':
-      return hexText(values.random.bytes(8));
+      return formatPrefixedHex(values.random.bytes(8));
     case 'string':
       return values.text(name);
   }

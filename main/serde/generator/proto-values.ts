@@ -1,9 +1,9 @@
 // Generates a Protobuf message, in the JSON form that the Protobuf decoder produces. Pure.
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
-import { hexText } from '../schemas/byte-reader.ts';
+import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
-import { connectTypeOfMessage, type ConnectType } from '../schemas/protobuf/connect-types.ts';
+import { findConnectTextConverter, type ConnectTextConverter } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
 import { singularizeName } from './avro-values.ts';
@@ -17,7 +17,7 @@ export function generateProtoValue(
   name = '',
   depth = 0,
 ): Json {
-  const connect = depth === 0 ? null : connectTypeOfMessage(type);
+  const connect = depth === 0 ? null : findConnectTextConverter(type);
   if (connect !== null) return connectValue(connect, values, name);
   const plain = wellKnownValue(type.fullName, values, name);
   if (plain !== undefined) return plain;
@@ -65,7 +65,7 @@ function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string
     case 'string':
       return values.text(name);
     case 'bytes':
-      return hexText(values.random.bytes(8));
+      return formatPrefixedHex(values.random.bytes(8));
     case 'bool':
       return values.boolean(name);
     case 'float':
@@ -79,7 +79,7 @@ function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string
   }
 }
 
-function connectValue({ kind }: ConnectType, values: FieldValueGenerator, name: string): Json {
+function connectValue({ kind }: ConnectTextConverter, values: FieldValueGenerator, name: string): Json {
   if (kind === 'decimal') return values.number(name, { isWhole: false, min: 0, max: Infinity });
   const [date = '', time = ''] =
     formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n, true)?.split('T') ?? [];

@@ -12,7 +12,7 @@ import {
   scalarWireTypes,
   type MessageField,
   type MessageType,
-  type MessageTypes,
+  type ProtoMessageTypes,
   type ScalarName,
   type ValueType,
 } from '../schemas/protobuf/message-types.ts';
@@ -32,9 +32,9 @@ const transparentTypes = /^google\.protobuf\.(?:Struct|ListValue|Value)$/;
 
 export class ProtoMasker {
   readonly #masks: ValueMasks;
-  readonly #types: MessageTypes;
+  readonly #types: ProtoMessageTypes;
 
-  constructor(masks: ValueMasks, types: MessageTypes) {
+  constructor(masks: ValueMasks, types: ProtoMessageTypes) {
     this.#masks = masks;
     this.#types = types;
   }

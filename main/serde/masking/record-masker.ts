@@ -19,7 +19,7 @@ import { isJson } from '../json/exact-json.ts';
 import type { RecordHeader } from '../records/record-text.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
-import { MessageTypes } from '../schemas/protobuf/message-types.ts';
+import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
 import { maskAvro } from './avro-masker.ts';
 import { MaskPathCursor } from './field-cursor.ts';
 import { maskJson, startsLikeJson } from './json-masker.ts';
@@ -163,7 +163,7 @@ function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMas
       });
     }
     case 'PROTOBUF': {
-      const types = new MessageTypes(text, { isMainFirst: true });
+      const types = new ProtoMessageTypes(text, { isMainFirst: true });
       const masker = new ProtoMasker(masks, types);
       return (framed, cursor) => {
         const framing = parseProtobufFraming(framed, (indexes) => types.nameAt(indexes));

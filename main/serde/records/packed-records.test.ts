@@ -7,8 +7,14 @@ function recordsOf(seed: number): readonly PackedRecord[] {
   const random = seededRandom(seed, 'packed records');
   return Array.from({ length: 1 + random.below(60) }, () => {
     const { partition, timestamp, key, value, headers } = randomRecord(random);
-    const isPlaced = random.below(2) === 0;
-    return { partition: isPlaced ? partition : null, timestamp: isPlaced ? timestamp : null, key, value, headers };
+    const hasPartition = random.below(2) === 0;
+    return {
+      partition: hasPartition ? partition : null,
+      timestamp: hasPartition ? timestamp : null,
+      key,
+      value,
+      headers,
+    };
   });
 }
 
@@ -26,12 +32,12 @@ it('rejects truncated bytes and invalid lengths', () => {
   const packer = new RecordPacker();
   const long = { partition: 1, timestamp: 5, key: new Uint8Array(70_000).fill(7), value: null };
   packer.add({ ...long, headers: [{ key: 'h', value: Uint8Array.of(1) }] });
-  const whole = packer.take().slice();
-  expect(unpackRecords(whole)).toHaveLength(1);
-  for (const length of [1, 4, 12, 13, 16, 17, 69_999, whole.length - 1]) {
-    expect(() => unpackRecords(whole.subarray(0, length)), `${length}`).toThrow(RangeError);
+  const packedBytes = packer.take().slice();
+  expect(unpackRecords(packedBytes)).toHaveLength(1);
+  for (const length of [1, 4, 12, 13, 16, 17, 69_999, packedBytes.length - 1]) {
+    expect(() => unpackRecords(packedBytes.subarray(0, length)), `${length}`).toThrow(RangeError);
   }
-  const spoilt = whole.slice();
-  new DataView(spoilt.buffer).setInt32(13, -2);
-  expect(() => unpackRecords(spoilt)).toThrow(RangeError);
+  const corrupted = packedBytes.slice();
+  new DataView(corrupted.buffer).setInt32(13, -2);
+  expect(() => unpackRecords(corrupted)).toThrow(RangeError);
 });

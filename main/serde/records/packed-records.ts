@@ -18,11 +18,11 @@ export type PackedRecord = {
   readonly timestamp: Timestamp | null;
 };
 
-const firstBytes = 64 * 1024;
-const placeBytes = 4 + 1 + 8;
+const initialCapacityBytes = 64 * 1024;
+const partitionAndTimestampBytes = 4 + 1 + 8;
 
 export class RecordPacker {
-  #bytes = new Uint8Array(firstBytes);
+  #bytes = new Uint8Array(initialCapacityBytes);
   #view = new DataView(this.#bytes.buffer);
   #end = 0;
   #count = 0;
@@ -36,18 +36,18 @@ export class RecordPacker {
   }
 
   add({ partition, timestamp, key, value, headers }: PackedRecord): void {
-    this.#reserve(placeBytes);
+    this.#reserve(partitionAndTimestampBytes);
     this.#int(partition ?? -1);
     this.#view.setUint8(this.#end, timestamp === null ? 0 : 1);
     this.#view.setBigInt64(this.#end + 1, BigInt(timestamp ?? 0));
     this.#end += 9;
-    this.#run(key);
-    this.#run(value);
+    this.#writeBytes(key);
+    this.#writeBytes(value);
     this.#reserve(4);
     this.#int(headers.length);
     for (const header of headers) {
-      this.#run(encodeHeaderName(header.key));
-      this.#run(header.value);
+      this.#writeBytes(encodeHeaderName(header.key));
+      this.#writeBytes(header.value);
     }
     this.#count += 1;
   }
@@ -59,7 +59,7 @@ export class RecordPacker {
     return taken;
   }
 
-  #run(bytes: Uint8Array | null): void {
+  #writeBytes(bytes: Uint8Array | null): void {
     this.#reserve(4 + (bytes?.length ?? 0));
     this.#int(bytes?.length ?? -1);
     if (bytes === null) return;
@@ -92,7 +92,7 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
     at += 4;
     return view.getInt32(at - 4);
   };
-  const run = (): Uint8Array | null => {
+  const readBytes = (): Uint8Array | null => {
     const length = int();
     if (length === -1) return null;
     if (length < 0 || length > bytes.length - at) throw new RangeError(`a part of ${length} bytes does not fit`);
@@ -107,15 +107,15 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
     return Number.isSafeInteger(number) ? number : String(exact);
   };
   const header = (): RecordHeader => {
-    const name = run();
+    const name = readBytes();
     if (name === null) throw new RangeError('a header has no name');
-    return { key: decodeHeaderName(name), value: run() };
+    return { key: decodeHeaderName(name), value: readBytes() };
   };
   const records: PackedRecord[] = [];
   while (at < bytes.length) {
     const partition = int();
     const timestamp = readTimestamp();
-    const [key, value] = [run(), run()];
+    const [key, value] = [readBytes(), readBytes()];
     const headers: RecordHeader[] = [];
     for (let left = int(); left > 0; left--) headers.push(header());
     records.push({ partition: partition < 0 ? null : partition, timestamp, key, value, headers });

@@ -23,7 +23,7 @@ function cellsOf(line: string): string[] {
 }
 
 /** Converts a record to a string. Comparing strings is much faster than comparing long byte arrays item by item. */
-const plainly = (record: FileRecord): string =>
+const toComparableString = (record: FileRecord): string =>
   JSON.stringify(Object.entries(record).sort(), (_, part: unknown) =>
     part instanceof Uint8Array ? encodeHex(part) : part,
   );
@@ -32,15 +32,17 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
   const random = seededRandom(16, 'records');
   for (let round = 0; round < 1000; round++) {
     const record = randomRecord(random);
-    const same = plainly(record);
+    const same = toComparableString(record);
     const decoded = random.below(2) === 0 ? decodedParts : {};
     const json = formatRecordAsJson(record, decoded);
     expect(json).not.toMatch(/[\r\n]/);
-    expect(plainly(parseJsonRecord(json))).toBe(same);
+    expect(toComparableString(parseJsonRecord(json))).toBe(same);
     const [inList] = jsonItems(`[\n${json}\n]\n`) ?? [];
-    expect(plainly(parseJsonRecord(inList ?? ''))).toBe(same);
-    expect(plainly(parseCsvRecord(cellsOf(csvHeader()), cellsOf(formatRecordAsCsv(record))))).toBe(same);
-    expect(plainly(parseCsvRecord(cellsOf(csvHeader(true)), cellsOf(formatRecordAsCsv(record, decoded))))).toBe(same);
+    expect(toComparableString(parseJsonRecord(inList ?? ''))).toBe(same);
+    expect(toComparableString(parseCsvRecord(cellsOf(csvHeader()), cellsOf(formatRecordAsCsv(record))))).toBe(same);
+    expect(
+      toComparableString(parseCsvRecord(cellsOf(csvHeader(true)), cellsOf(formatRecordAsCsv(record, decoded)))),
+    ).toBe(same);
   }
 });
 

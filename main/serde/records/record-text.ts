@@ -92,11 +92,11 @@ export function parseJsonRecord(text: string): FileRecord {
   const parts = new Map(members.map((member) => [member.name, member.text]));
   const plain = (name: string): string | null => {
     const part = parts.get(name);
-    return part === undefined || part === 'null' ? null : part.startsWith('"') ? textIn(part) : part;
+    return part === undefined || part === 'null' ? null : part.startsWith('"') ? parseJsonString(part) : part;
   };
   return {
-    partition: wholeNumber('partition', plain('partition')),
-    offset: wholeNumber('offset', plain('offset')),
+    partition: parseIntegerField('partition', plain('partition')),
+    offset: parseIntegerField('offset', plain('offset')),
     timestamp: parseTimestamp(plain('timestamp')),
     timestampType: plain('timestampType') ?? createTime,
     key: jsonToBytes(parts.get('key') ?? 'null'),
@@ -127,7 +127,7 @@ export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedP
     cellOfBytes(record.key),
     cellOfBytes(record.value),
     jsonOfHeaders(record.headers),
-    ...(decoded === undefined ? [] : [guarded(decoded.key ?? ''), guarded(decoded.value ?? '')]),
+    ...(decoded === undefined ? [] : [escapeCell(decoded.key ?? ''), escapeCell(decoded.value ?? '')]),
   ]);
 }
 
@@ -148,8 +148,8 @@ export function parseCsvRecord(head: readonly string[], cells: readonly string[]
   const isLegacy = !head.includes('timestampType');
   const bytes = isLegacy ? legacyCsvCellToBytes : csvCellToBytes;
   return {
-    partition: wholeNumber('partition', cell('partition') || null),
-    offset: wholeNumber('offset', cell('offset') || null),
+    partition: parseIntegerField('partition', cell('partition') || null),
+    offset: parseIntegerField('offset', cell('offset') || null),
     timestamp: parseTimestamp(cell('timestamp').replace(/^'/, '') || null),
     timestampType: cell('timestampType') || createTime,
     key: bytes(cell('key')),
@@ -162,8 +162,9 @@ function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: b
   if (bytes === null) return 'null';
   const text = decoded === null ? decodeIfReadableText(bytes) : null;
   if (text === null) {
-    const beside = decoded === null ? '' : `,"decoded":${isJson(decoded) ? oneLine(decoded) : JSON.stringify(decoded)}`;
-    return `{"base64":"${encodeBase64(bytes)}"${beside}}`;
+    const decodedMember =
+      decoded === null ? '' : `,"decoded":${isJson(decoded) ? oneLine(decoded) : JSON.stringify(decoded)}`;
+    return `{"base64":"${encodeBase64(bytes)}"${decodedMember}}`;
   }
   return asJson && canEmbedAsJson(text) ? text : JSON.stringify(text);
 }
@@ -183,7 +184,7 @@ function oneLine(json: string): string {
 
 export function jsonToBytes(text: string): Uint8Array | null {
   if (text === 'null') return null;
-  if (text.startsWith('"')) return encodeUtf8(textIn(text));
+  if (text.startsWith('"')) return encodeUtf8(parseJsonString(text));
   return unwrapBase64(text) ?? encodeUtf8(text);
 }
 
@@ -202,7 +203,7 @@ function unwrapBase64(text: string): Uint8Array | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const [first, ...others] = jsonMembers(text) ?? [];
   if (!first?.text.startsWith('"') || others.some(({ name }) => name !== 'decoded')) return null;
-  return bytesIfBase64(textIn(first.text));
+  return bytesIfBase64(parseJsonString(first.text));
 }
 
 function bytesIfBase64(text: string): Uint8Array | null {
@@ -231,36 +232,36 @@ export function parseJsonHeaders(text: string): readonly RecordHeader[] {
     const parts = new Map(jsonMembers(item)?.map((member) => [member.name, member.text]));
     const key = parts.get('key');
     if (!key?.startsWith('"')) throw new RecordTextError(`a header has no "key": ${item.slice(0, 100)}`);
-    return { key: textIn(key), value: jsonToBytes(parts.get('value') ?? 'null') };
+    return { key: parseJsonString(key), value: jsonToBytes(parts.get('value') ?? 'null') };
   });
 }
 
-function textIn(json: string): string {
+function parseJsonString(json: string): string {
   return JSON.parse(json) as string;
 }
 
 function cellOfBytes(bytes: Uint8Array | null): string {
   if (bytes === null) return '';
   const text = decodeIfReadableText(bytes);
-  if (text === null) return `${base64Sign}${encodeBase64(bytes)}`;
-  return text === '' ? "'" : guarded(text);
+  if (text === null) return `${base64Prefix}${encodeBase64(bytes)}`;
+  return text === '' ? "'" : escapeCell(text);
 }
 
-const base64Sign = 'base64:';
+const base64Prefix = 'base64:';
 
 /**
  * Adds a leading apostrophe to text that a spreadsheet or an import would misinterpret. Spreadsheets in East Asian
  * locales also start a formula at the full-width forms of = + - and @.
  */
-function guarded(text: string): string {
+function escapeCell(text: string): string {
   const isUnsafe = /^[\s'=+\-@\uff1d\uff0b\uff0d\uff20]/.test(text) || /^\d{16,}(?:\.\d*)?$/.test(text);
-  return isUnsafe || text.startsWith(base64Sign) ? `'${text}` : text;
+  return isUnsafe || text.startsWith(base64Prefix) ? `'${text}` : text;
 }
 
 export function csvCellToBytes(cell: string): Uint8Array | null {
   if (cell === '') return null;
   if (cell.startsWith("'")) return encodeUtf8(cell.slice(1));
-  return (cell.startsWith(base64Sign) ? bytesIfBase64(cell.slice(base64Sign.length)) : null) ?? encodeUtf8(cell);
+  return (cell.startsWith(base64Prefix) ? bytesIfBase64(cell.slice(base64Prefix.length)) : null) ?? encodeUtf8(cell);
 }
 
 export function legacyCsvCellToBytes(cell: string): Uint8Array | null {
@@ -286,7 +287,7 @@ function parseTimestamp(text: string | null): Timestamp | null {
   return time;
 }
 
-function wholeNumber(name: string, text: string | null): number | null {
+function parseIntegerField(name: string, text: string | null): number | null {
   if (text === null) return null;
   const number = Number(text);
   if (!Number.isSafeInteger(number)) throw new RecordTextError(`"${text}" is not a valid ${name}`);

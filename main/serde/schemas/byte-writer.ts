@@ -2,10 +2,10 @@
 
 import { encodeVarint } from '../../core/base-128.ts';
 
-const firstBytes = 256;
+const initialCapacityBytes = 256;
 
 export class ByteWriter {
-  #bytes = new Uint8Array(firstBytes);
+  #bytes = new Uint8Array(initialCapacityBytes);
   #view = new DataView(this.#bytes.buffer);
   #length = 0;
 
@@ -29,32 +29,32 @@ export class ByteWriter {
   }
 
   byte(value: number): void {
-    const at = this.#next(1);
+    const at = this.#reserve(1);
     this.#bytes[at] = value;
   }
 
   bytes(value: Uint8Array): void {
-    const at = this.#next(value.length);
+    const at = this.#reserve(value.length);
     this.#bytes.set(value, at);
   }
 
   float(value: number): void {
-    const at = this.#next(4);
+    const at = this.#reserve(4);
     this.#view.setFloat32(at, value, true);
   }
 
   double(value: number): void {
-    const at = this.#next(8);
+    const at = this.#reserve(8);
     this.#view.setFloat64(at, value, true);
   }
 
   fixed32(value: bigint): void {
-    const at = this.#next(4);
+    const at = this.#reserve(4);
     this.#view.setUint32(at, Number(BigInt.asUintN(32, value)), true);
   }
 
   fixed64(value: bigint): void {
-    const at = this.#next(8);
+    const at = this.#reserve(8);
     this.#view.setBigUint64(at, BigInt.asUintN(64, value), true);
   }
 
@@ -69,7 +69,7 @@ export class ByteWriter {
     this.varint((whole << 1n) ^ (whole >> 63n));
   }
 
-  #next(count: number): number {
+  #reserve(count: number): number {
     const at = this.#length;
     this.#length += count;
     if (this.#length > this.#bytes.length) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { JsonNumber } from '../json/json-tree.ts';
-import { asBigDecimal, formatJavaDouble } from './java-numbers.ts';
+import { normalizeAsBigDecimal, formatJavaDouble } from './java-numbers.ts';
 
 test.each([
   [0, '0.0'],
@@ -23,5 +23,5 @@ test.each([
   ['-0.0', '0.0'],
   ['-7', '-7'],
 ])('formats the decimal %s as %s, like Java', (value, text) => {
-  expect(asBigDecimal(new JsonNumber(value)).text).toBe(text);
+  expect(normalizeAsBigDecimal(new JsonNumber(value)).text).toBe(text);
 });

@@ -3,7 +3,7 @@
 import { JsonNumber } from '../json/json-tree.ts';
 
 /** Formats a number as Java prints it after parsing it as a double. Integers keep their digits. */
-export function asJavaDouble(number: JsonNumber): JsonNumber {
+export function normalizeAsJavaDouble(number: JsonNumber): JsonNumber {
   if (/^-?\d+$/.test(number.text)) return number.text === '-0' ? new JsonNumber('0') : number;
   return new JsonNumber(formatJavaDouble(Number(number.text)));
 }
@@ -24,7 +24,7 @@ export function formatJavaDouble(value: number): string {
  * Equivalent to Java's `BigDecimal.toString`: keeps all digits, and uses an exponent only for very small numbers or a
  * negative scale.
  */
-export function asBigDecimal(number: JsonNumber): JsonNumber {
+export function normalizeAsBigDecimal(number: JsonNumber): JsonNumber {
   const parts = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/.exec(number.text);
   if (parts === null) return number;
   const [, sign = '', whole = '', fraction = '', exponent] = parts;

@@ -8,7 +8,7 @@ import { createAvroWriter } from './avro/avro-writer.ts';
 import { stripLengthPrefix } from './avro/raw-bytes.ts';
 import { rejectOnStackOverflow } from './invalid-schema.ts';
 import { createJsonSchemaValidator } from './json/json-checker.ts';
-import { MessageTypes } from './protobuf/message-types.ts';
+import { ProtoMessageTypes } from './protobuf/message-types.ts';
 import { createProtoWriter } from './protobuf/proto-writer.ts';
 
 export type WriterSchema = {
@@ -25,8 +25,8 @@ export type WriterSchema = {
 };
 
 /** Parses the message types of a Protobuf schema. Throws InvalidSchema. */
-export function parseProtoMessageTypes({ text, isMainFirst = true }: WriterSchema): MessageTypes {
-  return new MessageTypes(text, { isMainFirst });
+export function parseProtoMessageTypes({ text, isMainFirst = true }: WriterSchema): ProtoMessageTypes {
+  return new ProtoMessageTypes(text, { isMainFirst });
 }
 
 export type MessageWriter = {

@@ -49,7 +49,7 @@ export class DurationValue extends TypedText {}
  * A decoded Protobuf message, together with the default values of its fields. The map holds only the fields that were
  * written. Message filters use `defaults` for the others.
  */
-export class MembersWithDefaults extends Map<string, unknown> {
+export class DecodedProtoMessage extends Map<string, unknown> {
   readonly defaults: ReadonlyMap<string, unknown>;
 
   constructor(defaults: ReadonlyMap<string, unknown>) {

@@ -1,6 +1,6 @@
 // Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. Pure.
 
-import { MembersWithDefaults } from './typed-values.ts';
+import { DecodedProtoMessage } from './typed-values.ts';
 
 /** Decoded objects are Maps, because a plain object would reorder numeric keys. Large integers are bigints. */
 export type DecodedObject = Map<string, unknown>;
@@ -36,7 +36,7 @@ export function printWithProtoDefaults(value: unknown): string | null | undefine
     if (Array.isArray(node)) return node.map(complete);
     if (!(node instanceof Map)) return node;
     const members: DecodedObject = new Map(Array.from(node as DecodedObject, ([name, one]) => [name, complete(one)]));
-    if (!(node instanceof MembersWithDefaults)) return members;
+    if (!(node instanceof DecodedProtoMessage)) return members;
     for (const [name, one] of node.defaults) if (!members.has(name)) members.set(name, one);
     added += members.size - node.size;
     return members;

@@ -27,7 +27,7 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
       throw toError([error instanceof RangeError ? 'it is nested too deep' : errorMessage(error)]);
     }
   };
-  const text = plainYaml(source);
+  const text = normalizeYamlSource(source);
   const lines = new LineCounter();
   const documents = attempt(() =>
     parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, strict: true, logLevel: 'error', merge: true }),
@@ -67,7 +67,7 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
 }
 
 /** Strips a Markdown code fence and converts CR line endings, without changing line numbers. */
-function plainYaml(source: string): string {
+function normalizeYamlSource(source: string): string {
   const text = source.replaceAll(/\r(?!\n)/g, '\n');
   return /^\s*```/.test(text) ? text.replace(/```.*/, '').replace(/```\s*$/, '') : text;
 }

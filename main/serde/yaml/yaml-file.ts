@@ -57,9 +57,9 @@ export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>
   if (second !== undefined) throw toError([`line ${second.lineOf([])}: the file must have only one YAML document`]);
   const at = (path: YamlPath) => `line ${document?.lineOf(path) ?? 1}`;
   const value = document?.value ?? null;
-  const misshapen = format.checkShape?.(value) ?? [];
-  if (misshapen.length > 0) {
-    throw toError(misshapen.map(({ path, message }) => `${at(path)}: ${path.join('.')}: ${message}`));
+  const shapeProblems = format.checkShape?.(value) ?? [];
+  if (shapeProblems.length > 0) {
+    throw toError(shapeProblems.map(({ path, message }) => `${at(path)}: ${path.join('.')}: ${message}`));
   }
   const parsed = v.safeParse(schema, value);
   const problems = (parsed.issues ?? []).map((issue) => {

@@ -68,10 +68,10 @@ it('rejects a wrong password after the failure delay and serves no later request
   const { client, principals, problems, server } = await start();
   client.send(handshake);
   await client.frames(1);
-  const askedMs = performance.now();
+  const sentAtMs = performance.now();
   client.send(Buffer.concat([token('\0alice\0wrong'), heartbeat()]));
   const received = await client.untilClosed();
-  expect(performance.now() - askedMs).toBeGreaterThan(failureDelayMs - 2);
+  expect(performance.now() - sentAtMs).toBeGreaterThan(failureDelayMs - 2);
   expect(received.includes('Authentication failed: Invalid username or password')).toBe(true);
   expect(principals).toEqual([]);
   expect(problems.map(({ kind }) => kind)).toEqual(['authentication-failed']);

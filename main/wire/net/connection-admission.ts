@@ -65,7 +65,7 @@ export class ConnectionAdmission {
   readonly #limits: AdmissionLimits;
   readonly #quotas: ConnectionQuotas;
   readonly #isProtected: boolean;
-  readonly #outcome: AdmissionCallbacks;
+  readonly #callbacks: AdmissionCallbacks;
   readonly #rate: QuotaRate;
   readonly #delayedCloses = new Map<UnadmittedConnection, Timer>();
   #waiting: Waiting[] = [];
@@ -78,7 +78,7 @@ export class ConnectionAdmission {
     this.#limits = limits;
     this.#quotas = quotas;
     this.#isProtected = isProtected;
-    this.#outcome = outcome;
+    this.#callbacks = outcome;
     this.#rate = new QuotaRate(limits.rateSampleCount, limits.rateSampleMs);
     quotas.onCapacity(() => this.#retryWaiting());
   }
@@ -105,7 +105,7 @@ export class ConnectionAdmission {
     const held: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
     this.#waiting.push({ connection: held, address, notBeforeMs });
-    this.#outcome.waiting(this.#waiting.length);
+    this.#callbacks.waiting(this.#waiting.length);
     this.#arm();
   }
 
@@ -136,12 +136,12 @@ export class ConnectionAdmission {
    * wait, which is at most `rateSampleMs`.
    */
   #waitMs(): number {
-    const ofNode = this.#isProtected ? 0 : this.#quotas.throttleMs();
+    const nodeThrottleMs = this.#isProtected ? 0 : this.#quotas.throttleMs();
     const { listenerRateMax, rateSampleMs } = this.#limits;
-    if (listenerRateMax === noConnectionLimit) return ofNode;
+    if (listenerRateMax === noConnectionLimit) return nodeThrottleMs;
     const nowMs = this.#clock.monotonicMs();
     this.#rate.record(1, nowMs);
-    return Math.max(ofNode, Math.min(this.#rate.throttleMs(listenerRateMax, nowMs), rateSampleMs));
+    return Math.max(nodeThrottleMs, Math.min(this.#rate.throttleMs(listenerRateMax, nowMs), rateSampleMs));
   }
 
   #hasRoom(): boolean {
@@ -166,7 +166,7 @@ export class ConnectionAdmission {
       // Stop admitting while the connection count is at its limit. Admission resumes when another connection closes.
       if (!this.#hasRoom()) return;
       this.#waiting.shift();
-      this.#outcome.waiting(this.#waiting.length);
+      this.#callbacks.waiting(this.#waiting.length);
       const { connection, address } = first;
       if (!this.#checkAddressLimits(connection, address)) continue;
       this.#admit(connection, address);
@@ -176,7 +176,7 @@ export class ConnectionAdmission {
 
   #onHeldClosed(connection: UnadmittedConnection): void {
     this.#waiting = this.#waiting.filter((each) => each.connection !== connection);
-    this.#outcome.waiting(this.#waiting.length);
+    this.#callbacks.waiting(this.#waiting.length);
     this.#delayedCloses.get(connection)?.cancel();
     this.#delayedCloses.delete(connection);
     if (this.#waiting.length > 0) this.#arm();
@@ -201,7 +201,7 @@ export class ConnectionAdmission {
   #admit(connection: Connection, address: string): void {
     this.#count++;
     this.#quotas.entered(address);
-    this.#outcome.admit(connection, address);
+    this.#callbacks.admit(connection, address);
   }
 
   /** Closes a throttled connection after `delayMs`. The delay slows down a client that reconnects in a loop. */
@@ -216,11 +216,11 @@ export class ConnectionAdmission {
       held.destroy();
     });
     this.#delayedCloses.set(held, timer);
-    this.#outcome.refused();
+    this.#callbacks.refused();
   }
 
   #refuse(connection: Connection): void {
-    this.#outcome.refused();
+    this.#callbacks.refused();
     if (!(connection instanceof UnadmittedConnection)) {
       connection.handle({ onData: () => undefined, onClose: () => undefined, onDrain: () => undefined });
     }

@@ -11,25 +11,25 @@ export class UnadmittedConnection implements Connection {
   readonly remotePort: number;
   readonly #connection: Connection;
   #receivers: Receivers | null = null;
-  #early: Buffer[] = [];
+  #bufferedChunks: Buffer[] = [];
   #end: { readonly reason: Error | null } | null = null;
 
   /**
-   * Wraps an accepted connection. `onGone` is called if the connection closes while it is still waiting for admission.
+   * Wraps an accepted connection. `onClosedWhileWaiting` is called if the connection closes while it is still waiting for admission.
    */
-  constructor(connection: Connection, onGone: () => void) {
+  constructor(connection: Connection, onClosedWhileWaiting: () => void) {
     this.#connection = connection;
     this.remoteAddress = connection.remoteAddress;
     this.remotePort = connection.remotePort;
     connection.handle({
       onData: (chunk) => {
-        if (this.#receivers === null) this.#early.push(Buffer.from(chunk));
+        if (this.#receivers === null) this.#bufferedChunks.push(Buffer.from(chunk));
         else this.#receivers.onData(chunk);
       },
       onDrain: () => this.#receivers?.onDrain(),
       onClose: (reason) => {
         this.#end = { reason };
-        if (this.#receivers === null) onGone();
+        if (this.#receivers === null) onClosedWhileWaiting();
         else this.#receivers.onClose(reason);
       },
     });
@@ -52,8 +52,8 @@ export class UnadmittedConnection implements Connection {
    * Delivers the buffered data and resumes reading. Call this method after `handle` has installed the data callbacks.
    */
   release(): void {
-    for (const chunk of this.#early) this.#receivers?.onData(chunk);
-    this.#early = [];
+    for (const chunk of this.#bufferedChunks) this.#receivers?.onData(chunk);
+    this.#bufferedChunks = [];
     this.#connection.resume();
   }
 

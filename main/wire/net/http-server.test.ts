@@ -21,7 +21,7 @@ async function exchange(port: number, request: string): Promise<string> {
   return (await client.untilClosed()).toString();
 }
 
-const statusOf = (answer: string): string => answer.split(' ')[1] ?? '';
+const statusOf = (responseText: string): string => responseText.split(' ')[1] ?? '';
 
 afterEach(async () => {
   for (const server of running.splice(0)) await server.close();
@@ -58,8 +58,8 @@ describe('HttpServer', () => {
       'Host: localhost\r\nHost: localhost',
     ]) {
       const lines = hosts === '' ? [] : [hosts];
-      const answer = await exchange(server.port, `${['GET /page HTTP/1.1', ...lines].join('\r\n')}\r\n\r\n`);
-      expect(statusOf(answer)).toBe('403');
+      const responseText = await exchange(server.port, `${['GET /page HTTP/1.1', ...lines].join('\r\n')}\r\n\r\n`);
+      expect(statusOf(responseText)).toBe('403');
     }
     expect(asked()).toBe(0);
   });

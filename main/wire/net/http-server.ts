@@ -67,12 +67,12 @@ export class HttpServer {
       onData: (chunk) => {
         if (hasResponded) return;
         head += chunk.toString('latin1');
-        const isWhole = head.includes('\r\n\r\n');
-        if (!isWhole && head.length <= headBytesMax) return;
+        const isComplete = head.includes('\r\n\r\n');
+        if (!isComplete && head.length <= headBytesMax) return;
         hasResponded = true;
         timer?.cancel();
         startTimeout();
-        void this.#respond(isWhole ? parseHead(head) : null).then((response) => {
+        void this.#respond(isComplete ? parseHead(head) : null).then((response) => {
           if (isClosed) return;
           connection.write([response]);
           connection.end();

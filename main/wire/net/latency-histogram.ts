@@ -15,7 +15,7 @@ const windowMs = 300_000;
 
 export class LatencyHistogram {
   #recent = new Uint32Array(bucketCount);
-  #former: Uint32Array | null = null;
+  #previous: Uint32Array | null = null;
   #recentSinceMs = -Infinity;
 
   record(latencyMs: number): void {
@@ -31,11 +31,11 @@ export class LatencyHistogram {
    */
   counts(nowMs: number): number[] {
     if (nowMs - this.#recentSinceMs > windowMs) {
-      this.#former = this.#recent;
+      this.#previous = this.#recent;
       this.#recent = new Uint32Array(bucketCount);
       this.#recentSinceMs = nowMs;
     }
-    return Array.from(this.#recent, (count, index) => count + (this.#former?.[index] ?? 0));
+    return Array.from(this.#recent, (count, index) => count + (this.#previous?.[index] ?? 0));
   }
 }
 

@@ -17,7 +17,7 @@ function framed(...parts: Buffer[]): Buffer {
 }
 
 /** Connects a client to a server that responds to every request with `bytes`. */
-async function answered(bytes: Buffer, negotiate: boolean) {
+async function connectToServerSending(bytes: Buffer, negotiate: boolean) {
   const world = new SimulatedWorld({ seed: 1 });
   const server = world.runtimeFor(1).network;
   await server.listen({ host: 'node-1', port }, (connection) => {
@@ -38,7 +38,7 @@ test.each([
   ['three bytes', framed(Buffer.alloc(3))],
   ['an HTTP response', Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')],
 ])('closes the connection when the ApiVersions response is %s', async (_, bytes) => {
-  const { world, connected } = await answered(bytes, true);
+  const { world, connected } = await connectToServerSending(bytes, true);
   await expect(world.settle(connected)).rejects.toThrow(/^node-1:9092 sent a malformed ApiVersions response: ./);
   expect(world.failures).toEqual([]);
   expect(world.isAlive(2)).toBe(true);
@@ -48,9 +48,9 @@ test('rejects a Metadata response whose partition index exceeds the partition co
   const version = 12;
   const partition = { partitionIndex: 2_147_483_646, leaderId: 1, replicaNodes: [1], isrNodes: [1] };
   const body = metadataApi.response.encodeToBuffer(version, { topics: [{ name: 'orders', partitions: [partition] }] });
-  const { world, connected } = await answered(framed(correlationId, Buffer.alloc(1), body), false);
+  const { world, connected } = await connectToServerSending(framed(correlationId, Buffer.alloc(1), body), false);
   const client = await world.settle(connected);
-  const asked = client.send(metadataApi, { topics: null }, { version });
-  await expect(world.settle(asked)).rejects.toThrow('orders has 1 partitions but lists partition 2147483646');
+  const pendingResponse = client.send(metadataApi, { topics: null }, { version });
+  await expect(world.settle(pendingResponse)).rejects.toThrow('orders has 1 partitions but lists partition 2147483646');
   expect(client.isOpen).toBe(false);
 });

@@ -16,5 +16,5 @@ export type PeerSecurity = {
    * Logs in and resolves to the session lifetime in milliseconds, where 0 means unlimited. Throws LoginError if the
    * login fails. This property is null if the peer requires no login.
    */
-  readonly logIn: ((line: LoginChannel) => Promise<number>) | null;
+  readonly logIn: ((channel: LoginChannel) => Promise<number>) | null;
 };

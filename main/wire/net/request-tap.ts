@@ -2,7 +2,7 @@
 // comparison per request.
 
 import type { EncodedChunks } from '../protocol/schema.ts';
-import type { OpenedRequest, RequestSource } from './router.ts';
+import type { DecodedRequest, RequestSource } from './router.ts';
 
 /**
  * Callbacks that observe the progress of one request. If the connection closes first, the remaining callbacks are
@@ -22,7 +22,7 @@ export type RequestTap = {
    * Called before the handler runs, so the request's records are still unmodified. Returns the callbacks for this
    * request, or null to leave it unobserved.
    */
-  begin(request: OpenedRequest): RequestTrace | null;
+  begin(request: DecodedRequest): RequestTrace | null;
   /** Called for a frame that cannot be served. Its connection is then closed. */
   refused(frame: Buffer, source: RequestSource): void;
   closed(connectionId: string): void;

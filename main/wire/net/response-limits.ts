@@ -8,7 +8,7 @@ import type { Api } from '../protocol/schema.ts';
 
 const mebibyte = 1024 * 1024;
 /** The size limit for responses that are always small, such as SaslHandshake and Heartbeat. */
-const shortBytesMax = mebibyte;
+const smallResponseBytesMax = mebibyte;
 /** The size limit for responses that grow with the cluster, such as Metadata. 200,000 partitions take about 20 MiB. */
 const listBytesMax = 128 * mebibyte;
 /**
@@ -30,7 +30,7 @@ const dataResponseApis: ReadonlySet<number> = new Set([ApiKey.Fetch, ApiKey.Shar
 
 /** The maximum size of a response to `api`. Pass null when no response is expected. */
 export function maxResponseBytes(api: Api | null): number {
-  if (api === null || smallResponseApis.has(api.key)) return shortBytesMax;
+  if (api === null || smallResponseApis.has(api.key)) return smallResponseBytesMax;
   return dataResponseApis.has(api.key) ? dataBytesMax : listBytesMax;
 }
 

@@ -7,7 +7,7 @@
 
 const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */
-const share = 1 / 4;
+const recordBudgetFraction = 1 / 4;
 /**
  * A response may always contain at least this many record bytes. This lets well-behaved clients make progress even when
  * response memory is full.
@@ -26,7 +26,7 @@ export class ResponseMemoryLimiter {
    * The number of record bytes that one response may contain now. If the first batch alone is larger, it is still sent.
    */
   get recordBudgetBytes(): number {
-    return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * share));
+    return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * recordBudgetFraction));
   }
 
   /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */

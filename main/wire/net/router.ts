@@ -47,7 +47,7 @@ export type RequestSource = {
   clientSoftware: ClientSoftware | null;
 };
 
-export type OpenedRequest = {
+export type DecodedRequest = {
   readonly route: Route;
   readonly context: RequestContext;
   readonly body: unknown;
@@ -85,7 +85,7 @@ export class Router {
    * Finds the route for a frame and decodes the request. Throws RequestRefused if the request cannot be served. One
    * exception is an ApiVersions request of an unsupported version, for which it returns the encoded error response.
    */
-  open(frame: Buffer, source: RequestSource, receivedMs: number): OpenedRequest | EncodedChunks {
+  open(frame: Buffer, source: RequestSource, receivedMs: number): DecodedRequest | EncodedChunks {
     if (frame.length < headerBytesMin) {
       throw new RequestRefused('undecodable', `request of ${frame.length} bytes is too short for a header`);
     }
@@ -114,7 +114,7 @@ export class Router {
   }
 
   /** Encodes the complete response frame, including the length prefix. */
-  encode(opened: OpenedRequest, response: unknown): EncodedChunks {
+  encode(opened: DecodedRequest, response: unknown): EncodedChunks {
     const { context, route } = opened;
     return encodeResponse(route.api, context.apiVersion, context.correlationId, response as object);
   }
@@ -126,7 +126,7 @@ export class Router {
   async answer(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
     const opened = this.open(frame, source, receivedMs);
     let encoded: EncodedChunks;
-    if (isOpenedRequest(opened)) {
+    if (isDecodedRequest(opened)) {
       const response = await opened.route.handler(opened.context, opened.body);
       if (response === null) return null;
       encoded = this.encode(opened, response);
@@ -136,7 +136,7 @@ export class Router {
     return Buffer.concat(encoded.chunks, encoded.size).subarray(4);
   }
 
-  #decode(frame: Buffer, source: RequestSource, receivedMs: number, found: Route): OpenedRequest {
+  #decode(frame: Buffer, source: RequestSource, receivedMs: number, found: Route): DecodedRequest {
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
     const body = found.api.request.decode(reader, header.apiVersion);
@@ -163,7 +163,7 @@ export class Router {
   }
 }
 
-export function isOpenedRequest(request: OpenedRequest | EncodedChunks): request is OpenedRequest {
+export function isDecodedRequest(request: DecodedRequest | EncodedChunks): request is DecodedRequest {
   return 'route' in request;
 }
 

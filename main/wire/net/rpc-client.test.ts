@@ -40,7 +40,7 @@ async function simulated(
   return { world, server, connect };
 }
 
-const beat = { groupId: 'g', generationId: 1, memberId: 'm' };
+const heartbeatRequest = { groupId: 'g', generationId: 1, memberId: 'm' };
 
 describe('RpcClient on real sockets', () => {
   it('negotiates versions, then sends requests and decodes their responses', async () => {
@@ -54,13 +54,16 @@ describe('RpcClient on real sockets', () => {
       clientId: 'test',
       negotiate: true,
     });
-    const answers = await Promise.all([client.send(metadataApi, { topics: null }), client.send(heartbeatApi, beat)]);
+    const answers = await Promise.all([
+      client.send(metadataApi, { topics: null }),
+      client.send(heartbeatApi, heartbeatRequest),
+    ]);
     expect(answers[0].controllerId).toBe(7);
     expect(answers[1].errorCode).toBe(0);
     expect(() => client.versionOf(fetchApi as Api)).toThrow('does not offer Fetch');
     await expect(client.send(fetchApi, {})).rejects.toMatchObject({ name: 'UnsupportedVersionError' });
     client.close();
-    await expect(client.send(heartbeatApi, beat)).rejects.toMatchObject({ code: 'closed' });
+    await expect(client.send(heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'closed' });
   });
 });
 
@@ -70,19 +73,21 @@ describe('RpcClient on a simulated network', () => {
       heartbeat: (_context, request) => ({ throttleTimeMs: request.generationId }),
     });
     const client = await connect();
-    const sent = Array.from({ length: 50 }, (_, generationId) => client.send(heartbeatApi, { ...beat, generationId }));
+    const sent = Array.from({ length: 50 }, (_, generationId) =>
+      client.send(heartbeatApi, { ...heartbeatRequest, generationId }),
+    );
     expect(client.inFlightCount).toBe(50);
     const answers = await world.settle(Promise.all(sent));
     expect(answers.map((each) => each.throttleTimeMs)).toEqual(Array.from({ length: 50 }, (_, index) => index));
   });
 
   it('closes the connection and fails all pending requests when one times out', async () => {
-    let answerLate = (): void => undefined;
-    const heartbeat = (): Promise<object> => new Promise((resolve) => (answerLate = () => resolve({})));
+    let respondLate = (): void => undefined;
+    const heartbeat = (): Promise<object> => new Promise((resolve) => (respondLate = () => resolve({})));
     const { world, server, connect } = await simulated({ heartbeat });
     const client = await connect();
     const startMs = world.nowMs;
-    const slow = client.send(heartbeatApi, beat, { timeoutMs: 500 });
+    const slow = client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 500 });
     const behind = client.send(metadataApi, {}, { timeoutMs: 60_000 });
     behind.catch(() => undefined);
     await expect(world.settle(slow)).rejects.toMatchObject({
@@ -92,7 +97,7 @@ describe('RpcClient on a simulated network', () => {
     expect(world.nowMs - startMs).toBe(500);
     await expect(behind).rejects.toMatchObject({ code: 'timeout' });
     expect(client.isOpen).toBe(false);
-    answerLate();
+    respondLate();
     await world.runFor(10);
     expect(server.server.counters.connectionsOpen).toBe(0);
   });
@@ -100,9 +105,9 @@ describe('RpcClient on a simulated network', () => {
   it('times out a request on schedule even if an earlier request has a longer timeout', async () => {
     const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
-    client.send(heartbeatApi, beat, { timeoutMs: 10_000 }).catch(() => undefined);
+    client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 10_000 }).catch(() => undefined);
     const startMs = world.nowMs;
-    await expect(world.settle(client.send(heartbeatApi, beat, { timeoutMs: 100 }))).rejects.toMatchObject({
+    await expect(world.settle(client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 100 }))).rejects.toMatchObject({
       code: 'timeout',
     });
     expect(world.nowMs - startMs).toBe(100);
@@ -111,7 +116,7 @@ describe('RpcClient on a simulated network', () => {
   it('does not time out a request that has completed', async () => {
     const { world, connect } = await simulated();
     const client = await connect();
-    await world.settle(client.send(heartbeatApi, beat, { timeoutMs: 100 }));
+    await world.settle(client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 100 }));
     await world.runFor(1000);
     expect(client.isOpen).toBe(true);
   });
@@ -119,7 +124,7 @@ describe('RpcClient on a simulated network', () => {
   it('fails pending requests when the server is killed', async () => {
     const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
-    const pending = client.send(heartbeatApi, beat);
+    const pending = client.send(heartbeatApi, heartbeatRequest);
     await world.runFor(10);
     world.kill(1);
     await expect(world.settle(pending)).rejects.toMatchObject({ code: 'closed' });
@@ -128,9 +133,9 @@ describe('RpcClient on a simulated network', () => {
   it('rejects requests beyond the in-flight limit immediately', async () => {
     const { connect } = await simulated({}, { inFlightMax: 2 });
     const client = await connect();
-    client.send(heartbeatApi, beat).catch(() => undefined);
-    client.send(heartbeatApi, beat).catch(() => undefined);
-    await expect(client.send(heartbeatApi, beat)).rejects.toMatchObject({ code: 'overloaded' });
+    client.send(heartbeatApi, heartbeatRequest).catch(() => undefined);
+    client.send(heartbeatApi, heartbeatRequest).catch(() => undefined);
+    await expect(client.send(heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'overloaded' });
   });
 
   it('closes the connection on a malformed or mismatched response', async () => {
@@ -158,7 +163,7 @@ describe('RpcClient on a simulated network', () => {
           responseBytesMax: 1_000_000,
         }),
       );
-      await expect(world.settle(client.send(heartbeatApi, beat))).rejects.toMatchObject({
+      await expect(world.settle(client.send(heartbeatApi, heartbeatRequest))).rejects.toMatchObject({
         code: 'damaged',
       });
       expect(client.isOpen).toBe(false);
@@ -232,7 +237,7 @@ describe('NodeConnections', () => {
     const order: number[] = [];
     const send = (generationId: number): Promise<void> =>
       connections
-        .send(1, heartbeatApi, { ...beat, generationId })
+        .send(1, heartbeatApi, { ...heartbeatRequest, generationId })
         .then((answer) => void order.push(answer.throttleTimeMs));
     await world.settle(Promise.all([send(1), send(2), send(3)]));
     await world.settle(Promise.all([send(4), send(5)]));
@@ -243,13 +248,13 @@ describe('NodeConnections', () => {
 
   it('reports a node without a known endpoint as unreachable', async () => {
     const { connections } = await pool();
-    await expect(connections.send(9, heartbeatApi, beat)).rejects.toMatchObject({ code: 'unreachable' });
+    await expect(connections.send(9, heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'unreachable' });
   });
 
   it('backs off after a failure and reconnects when the node returns', async () => {
     const { world, connections, start, move } = await pool();
     move(9999);
-    const attempt = (): Promise<unknown> => world.settle(connections.send(1, heartbeatApi, beat));
+    const attempt = (): Promise<unknown> => world.settle(connections.send(1, heartbeatApi, heartbeatRequest));
     await expect(attempt()).rejects.toThrow('nothing listens there');
     await expect(attempt()).rejects.toThrow('after the backoff');
     await world.runFor(100);
@@ -263,7 +268,7 @@ describe('NodeConnections', () => {
     await world.runFor(100);
     await attempt();
     connections.closeAll();
-    await expect(connections.send(1, heartbeatApi, beat)).rejects.toMatchObject({ code: 'closed' });
+    await expect(connections.send(1, heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'closed' });
   });
 });
 
@@ -277,7 +282,7 @@ describe('RpcServer with a virtual clock', () => {
     const [idle, busy] = [await connect(), await connect()];
     for (let round = 0; round < 8; round++) {
       await world.runFor(2000);
-      await world.settle(busy.send(heartbeatApi, beat));
+      await world.settle(busy.send(heartbeatApi, heartbeatRequest));
     }
     expect([idle.isOpen, busy.isOpen]).toEqual([false, true]);
     expect(server.counters).toMatchObject({ connectionsIdleClosed: 1, connectionsOpen: 1 });

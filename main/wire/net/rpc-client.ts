@@ -51,7 +51,7 @@ export type SendOptions = {
  * For a response up to this size, the whole buffer is allocated as soon as the length prefix arrives. The limit is
  * twice the default of `replica.fetch.response.max.bytes`, so it covers a follower's fetches.
  */
-const trustedResponseBytesMax = 20 * 1024 * 1024;
+const eagerResponseBytesMax = 20 * 1024 * 1024;
 
 const defaults = {
   connectTimeoutMs: 10_000,
@@ -72,7 +72,7 @@ const correlationIdBytes = 4;
  * The fraction of the SASL session lifetime after which the client re-authenticates. Kafka's Java client uses 0.85 to
  * 0.95.
  */
-const loginRenewalShare = 0.85;
+const loginRenewalFraction = 0.85;
 
 type PendingRequest = {
   readonly api: Api;
@@ -104,12 +104,12 @@ export class RpcClient {
     this.#options = options;
     this.#connection = connection;
     const frameBytesMax = options.responseBytesMax ?? maxResponseBytes(null);
-    this.#splitter = new FrameSplitter({ frameBytesMax, eagerFrameBytesMax: trustedResponseBytesMax });
+    this.#splitter = new FrameSplitter({ frameBytesMax, eagerFrameBytesMax: eagerResponseBytesMax });
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
       roomForNext: () => this.#splitter.room,
       onDrain: () => undefined,
-      onClose: (reason) => this.#close(reason ?? new NetworkError('closed', `${this.#where} closed the connection`)),
+      onClose: (reason) => this.#close(reason ?? new NetworkError('closed', `${this.#address} closed the connection`)),
     });
   }
 
@@ -150,7 +150,7 @@ export class RpcClient {
       throw new UnsupportedVersionError(
         supported === undefined
           ? `this cluster does not offer ${api.name}`
-          : `${this.#where} does not serve a version of ${api.name} that Highwater supports`,
+          : `${this.#address} does not serve a version of ${api.name} that Highwater supports`,
       );
     }
     return version;
@@ -181,11 +181,11 @@ export class RpcClient {
 
   #transmit<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions): Promise<P> {
     return new Promise<P>((resolve, reject) => {
-      if (!this.#isOpen) throw new NetworkError('closed', `the connection to ${this.#where} is closed`);
+      if (!this.#isOpen) throw new NetworkError('closed', `the connection to ${this.#address} is closed`);
       if (this.#pending.length >= (this.#options.inFlightMax ?? defaults.inFlightMax)) {
         throw new NetworkError(
           'overloaded',
-          `${this.#pending.length} requests to ${this.#where} are already in flight`,
+          `${this.#pending.length} requests to ${this.#address} are already in flight`,
         );
       }
       const untyped = api as Api;
@@ -216,10 +216,10 @@ export class RpcClient {
 
   /** Closes the connection. Pending requests fail with NetworkError 'closed'. */
   close(): void {
-    this.#close(new NetworkError('closed', `the connection to ${this.#where} was closed locally`));
+    this.#close(new NetworkError('closed', `the connection to ${this.#address} was closed locally`));
   }
 
-  get #where(): string {
+  get #address(): string {
     return `${this.#options.host}:${this.#options.port}`;
   }
 
@@ -229,15 +229,15 @@ export class RpcClient {
     const logIn = security?.logIn ?? null;
     if (logIn === null) return;
     const timeoutMs = connectTimeoutMs ?? defaults.connectTimeoutMs;
-    const line: LoginChannel = { send: (api, body) => this.#transmit(api, body, { timeoutMs }) };
+    const channel: LoginChannel = { send: (api, body) => this.#transmit(api, body, { timeoutMs }) };
     try {
-      const lifetimeMs = await logIn(line);
-      this.#renewLoginAtMs = lifetimeMs > 0 ? clock.monotonicMs() + lifetimeMs * loginRenewalShare : Infinity;
+      const lifetimeMs = await logIn(channel);
+      this.#renewLoginAtMs = lifetimeMs > 0 ? clock.monotonicMs() + lifetimeMs * loginRenewalFraction : Infinity;
     } catch (error) {
       this.close();
       if (error instanceof NetworkError) throw error;
       const message = errorMessage(error);
-      throw new NetworkError('handshake', `${this.#where} refuses the login: ${message}`, error);
+      throw new NetworkError('handshake', `${this.#address} refuses the login: ${message}`, error);
     }
   }
 
@@ -269,7 +269,7 @@ export class RpcClient {
       if (response.errorCode !== ErrorCode.NONE) {
         throw new NetworkError(
           'damaged',
-          `${this.#where} responded to ApiVersions with ${errorName(response.errorCode)}`,
+          `${this.#address} responded to ApiVersions with ${errorName(response.errorCode)}`,
         );
       }
       this.#apiVersions = response;
@@ -295,7 +295,7 @@ export class RpcClient {
       const pending = this.#pending[0];
       const what = pending === undefined ? 'unexpected bytes' : `a malformed ${pending.api.name} response`;
       const why = errorMessage(error);
-      this.#close(new NetworkError('damaged', `${this.#where} sent ${what}: ${why}`, error));
+      this.#close(new NetworkError('damaged', `${this.#address} sent ${what}: ${why}`, error));
     }
   }
 
@@ -335,7 +335,7 @@ export class RpcClient {
     const nowMs = this.#options.clock.monotonicMs();
     const late = this.#pending.find((each) => each.deadlineMs <= nowMs);
     if (late !== undefined) {
-      this.#close(new NetworkError('timeout', `${this.#where} did not respond to ${late.api.name} in time`));
+      this.#close(new NetworkError('timeout', `${this.#address} did not respond to ${late.api.name} in time`));
       return;
     }
     let nextMs = Infinity;

@@ -12,9 +12,9 @@ import type { ListenerAuthentication, AuthenticationStep, Authenticator } from '
 import { anonymousPrincipal, type ClientSoftware } from './handler.ts';
 import {
   CloseConnection,
-  isOpenedRequest,
+  isDecodedRequest,
   RequestRefused,
-  type OpenedRequest,
+  type DecodedRequest,
   type RequestSource,
   type Router,
 } from './router.ts';
@@ -68,7 +68,7 @@ export type ConnectionEnvironment = {
 
 /** A request that has been passed to its handler and whose response has not been sent yet. */
 type InFlight = {
-  readonly opened: OpenedRequest;
+  readonly opened: DecodedRequest;
   readonly trace: RequestTrace | null;
   encoded: EncodedChunks | null;
   isDone: boolean;
@@ -252,7 +252,7 @@ export class ServerConnection implements RequestSource {
     try {
       if (this.#authenticator !== null && !this.#authenticate(this.#authenticator, frame)) return;
       const opened = router.open(frame, this, receivedMs);
-      if (!isOpenedRequest(opened)) {
+      if (!isDecodedRequest(opened)) {
         this.#outgoing.push(...opened.chunks);
         return;
       }
@@ -301,7 +301,7 @@ export class ServerConnection implements RequestSource {
     else finish();
   }
 
-  #await(opened: OpenedRequest, trace: RequestTrace | null, response: Promise<unknown>): void {
+  #await(opened: DecodedRequest, trace: RequestTrace | null, response: Promise<unknown>): void {
     const entry: InFlight = { opened, trace, encoded: null, isDone: false };
     trace?.waits();
     this.#inFlight.push(entry);
@@ -315,7 +315,7 @@ export class ServerConnection implements RequestSource {
           return this.#fail(error);
         }
         entry.isDone = true;
-        this.#sendDone();
+        this.#sendCompleted();
         this.#proceed();
       },
       (error: unknown) => this.#fail(error),
@@ -328,7 +328,7 @@ export class ServerConnection implements RequestSource {
     else this.#send(entry);
   }
 
-  #sendDone(): void {
+  #sendCompleted(): void {
     for (let first = this.#inFlight[0]; first?.isDone === true; first = this.#inFlight[0]) {
       this.#inFlight.shift();
       this.#send(first);
@@ -375,9 +375,9 @@ export class ServerConnection implements RequestSource {
   #updateFlowControl(): void {
     if (!this.#isOpen) return;
     const { connectionInFlightMax, connectionWaitingBytesMax } = this.#environment.limits;
-    this.#countHeld();
+    this.#updateRequestMemory();
     const isFull =
-      this.#mustWaitForRoom() ||
+      this.#mustWaitForMemory() ||
       !this.#isDrained ||
       this.#unmute !== null ||
       this.unansweredCount >= connectionInFlightMax ||
@@ -392,7 +392,7 @@ export class ServerConnection implements RequestSource {
    * Updates the memory that this connection counts against `queued.max.request.bytes`. That is its queued requests, its
    * running Produce and Fetch requests, and the full size of a partly received request.
    */
-  #countHeld(): void {
+  #updateRequestMemory(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;
     for (const { opened } of this.#inFlight) if (opened.route.isPipelined) held += opened.context.requestFrame.length;
     const before = this.#heldBytes;
@@ -404,7 +404,7 @@ export class ServerConnection implements RequestSource {
    * Whether reading must pause because request memory is full. A partly received request may still be finished, because
    * its full size is already counted.
    */
-  #mustWaitForRoom(): boolean {
+  #mustWaitForMemory(): boolean {
     const { memory } = this.#environment;
     if (!memory.isFull || this.#splitter.announcedBytes > 0) return false;
     memory.onCapacity(this.#resume);

@@ -262,7 +262,7 @@ describe('ApiVersions', () => {
   it('omits features with minimum level 0 in version 3, and rejects an invalid client software name', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
-    const ask = (version: number, clientSoftwareName: string): Buffer =>
+    const encodeApiVersions = (version: number, clientSoftwareName: string): Buffer =>
       Buffer.concat(
         encodeRequest(
           apiVersionsApi,
@@ -271,17 +271,19 @@ describe('ApiVersions', () => {
           { clientSoftwareName, clientSoftwareVersion: '1' },
         ).chunks,
       );
-    client.send(Buffer.concat([ask(3, 'lib'), ask(4, 'lib'), ask(4, '-bad name')]));
-    const answers = (await client.frames(3)).map((frame, index) =>
+    client.send(
+      Buffer.concat([encodeApiVersions(3, 'lib'), encodeApiVersions(4, 'lib'), encodeApiVersions(4, '-bad name')]),
+    );
+    const decodedResponses = (await client.frames(3)).map((frame, index) =>
       apiVersionsApi.response.decodeFrom(frame.subarray(4), index === 0 ? 3 : 4),
     );
-    expect(answers[1]?.finalizedFeatures.map((each) => each.name)).toEqual(['metadata.version']);
-    expect(answers.map((each) => each.supportedFeatures.map((feature) => feature.name))).toEqual([
+    expect(decodedResponses[1]?.finalizedFeatures.map((each) => each.name)).toEqual(['metadata.version']);
+    expect(decodedResponses.map((each) => each.supportedFeatures.map((feature) => feature.name))).toEqual([
       ['metadata.version'],
       ['group.version', 'metadata.version'],
       [],
     ]);
-    expect(answers.map((each) => [each.errorCode, each.finalizedFeaturesEpoch])).toEqual([
+    expect(decodedResponses.map((each) => [each.errorCode, each.finalizedFeaturesEpoch])).toEqual([
       [0, 5],
       [0, 5],
       [42, -1],
@@ -298,7 +300,7 @@ describe('invalid requests', () => {
     ['a negative API key', encodeRawRequestFrame(-1, 0, 1), 'API key -1'],
     ['a frame too short for a header', Buffer.from([0, 0, 0, 2, 0, 0]), 'too short'],
     ['an empty frame', Buffer.from([0, 0, 0, 0]), 'too short'],
-    ['a truncated request', cutShort(), 'Metadata version 13'],
+    ['a truncated request', truncatedRequest(), 'Metadata version 13'],
     ['a length prefix of 2 GB', Buffer.from([0x7f, 0xff, 0xff, 0xff, 0, 1]), 'frame of 2147483647 bytes'],
     ['a negative length prefix', Buffer.from([0xff, 0xff, 0xff, 0xff]), 'frame of -1 bytes'],
     ['an HTTP request', Buffer.from('GET / HTTP/1.1\r\nHost: x\r\n\r\n'), 'frame of 1195725856 bytes'],
@@ -345,7 +347,7 @@ describe('invalid requests', () => {
     await client.frames(1);
   });
 
-  function cutShort(): Buffer {
+  function truncatedRequest(): Buffer {
     const whole = Buffer.concat(
       encodeRequest(metadataApi, 13, { correlationId: 1, clientId: 'c' }, { topics: [{ name: 'topic' }] }).chunks,
     );
@@ -436,9 +438,9 @@ describe('limits', () => {
     const total = 100;
     const sendAndSettle = async (from: number, to: number): Promise<void> => {
       for (let id = from; id < to; id++) client.send(encodeProduceFrame(id));
-      let quietTurns = 0;
-      for (let last = -1; quietTurns < 50; last = served) {
-        quietTurns = served === last && served > 0 ? quietTurns + 1 : 0;
+      let idleIterations = 0;
+      for (let last = -1; idleIterations < 50; last = served) {
+        idleIterations = served === last && served > 0 ? idleIterations + 1 : 0;
         await new Promise((resolve) => setImmediate(resolve));
       }
     };
@@ -525,19 +527,19 @@ describe('throttling', () => {
     const clock = nodeClock();
     const untilMs = clock.monotonicMs() + 100;
     const isOver = (): boolean => clock.monotonicMs() >= untilMs;
-    const answeredWhen: boolean[] = [];
+    const wasThrottleOver: boolean[] = [];
     const heartbeat = (): object => {
-      answeredWhen.push(isOver());
+      wasThrottleOver.push(isOver());
       return {};
     };
     const machine = { clock, network: nodeNetwork() };
-    const muted = (): number => (answeredWhen.length > 0 && !isOver() ? untilMs : 0);
+    const muted = (): number => (wasThrottleOver.length > 0 && !isOver() ? untilMs : 0);
     const started = await startTestServer({ heartbeat }, {}, machine, muted);
     running.push(started);
     const client = await connectRawTcpClient(started.server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
-    expect(answeredWhen).toEqual([false, true]);
+    expect(wasThrottleOver).toEqual([false, true]);
   });
 });
 

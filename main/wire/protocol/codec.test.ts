@@ -51,7 +51,7 @@ const samples: Readonly<Record<string, unknown>> = {
   records: Buffer.from('records'),
 };
 
-const hostile: readonly Message<unknown>[] = [
+const fuzzedMessages: readonly Message<unknown>[] = [
   produceApi.request,
   fetchApi.request,
   fetchApi.response,
@@ -65,7 +65,7 @@ const hostile: readonly Message<unknown>[] = [
  * Decodes the bytes and returns the error, or null if decoding succeeds. Fails the test if the error is not a
  * ProtocolError.
  */
-function decodeAnything(message: Message<unknown>, version: number, bytes: Buffer): ProtocolError | null {
+function decodeError(message: Message<unknown>, version: number, bytes: Buffer): ProtocolError | null {
   try {
     message.decodeFrom(bytes, version);
     return null;
@@ -76,25 +76,25 @@ function decodeAnything(message: Message<unknown>, version: number, bytes: Buffe
 }
 
 describe('decoding malformed input', () => {
-  for (const message of hostile) {
+  for (const message of fuzzedMessages) {
     test(`${message.name}: throws ProtocolError when truncated at any byte, in every version`, () => {
       for (let version = message.versions.min; version <= message.versions.max; version++) {
-        const whole = message.encodeToBuffer(version, sample(message.fields, version));
-        expect(decodeAnything(message, version, whole)).toBeNull();
-        for (let length = 0; length < whole.length; length++) {
-          expect(decodeAnything(message, version, whole.subarray(0, length)), `${version} at ${length}`).not.toBeNull();
+        const encoded = message.encodeToBuffer(version, sample(message.fields, version));
+        expect(decodeError(message, version, encoded)).toBeNull();
+        for (let length = 0; length < encoded.length; length++) {
+          expect(decodeError(message, version, encoded.subarray(0, length)), `${version} at ${length}`).not.toBeNull();
         }
       }
     });
 
     test(`${message.name}: replacing any byte with 0x00, 0x7f, 0x80 or 0xff causes no error other than ProtocolError`, () => {
       for (let version = message.versions.min; version <= message.versions.max; version++) {
-        const whole = message.encodeToBuffer(version, sample(message.fields, version));
-        for (let index = 0; index < whole.length; index++) {
+        const encoded = message.encodeToBuffer(version, sample(message.fields, version));
+        for (let index = 0; index < encoded.length; index++) {
           for (const byte of [0x00, 0x7f, 0x80, 0xff]) {
-            const changed = Buffer.from(whole);
+            const changed = Buffer.from(encoded);
             changed[index] = byte;
-            decodeAnything(message, version, changed);
+            decodeError(message, version, changed);
           }
         }
       }
@@ -105,9 +105,9 @@ describe('decoding malformed input', () => {
     for (const api of apis) {
       for (const message of [api.request, api.response]) {
         for (let version = api.versions.min; version <= api.versions.max; version++) {
-          decodeAnything(message, version, Buffer.alloc(0));
-          decodeAnything(message, version, Buffer.alloc(64, 0xff));
-          decodeAnything(message, version, Buffer.alloc(64, 0x7f));
+          decodeError(message, version, Buffer.alloc(0));
+          decodeError(message, version, Buffer.alloc(64, 0xff));
+          decodeError(message, version, Buffer.alloc(64, 0x7f));
         }
       }
     }
@@ -115,13 +115,13 @@ describe('decoding malformed input', () => {
 
   test('rejects an array length that exceeds the remaining bytes', () => {
     // A version 0 Metadata request that declares 2^31−1 topics of at least two bytes each.
-    const error = decodeAnything(metadataApi.request, 0, Buffer.from('7fffffff0000', 'hex'));
+    const error = decodeError(metadataApi.request, 0, Buffer.from('7fffffff0000', 'hex'));
     expect(error?.message).toBe('topics: array of 2147483647 elements does not fit in the 2 bytes left');
   });
 
   test('rejects a tagged field count that exceeds the remaining bytes', () => {
     const body = Buffer.concat([Buffer.from('010000', 'hex'), Buffer.from('ffffffff0f', 'hex')]);
-    expect(decodeAnything(metadataApi.request, 12, body)?.message).toContain('tagged fields do not fit');
+    expect(decodeError(metadataApi.request, 12, body)?.message).toContain('tagged fields do not fit');
   });
 
   test('reports the path of the failing field', () => {
@@ -129,13 +129,13 @@ describe('decoding malformed input', () => {
       groupId: 'g',
       topics: [{ name: 'a' }, { name: 'b', partitions: [{ partitionIndex: 1, committedMetadata: 'x' }] }],
     });
-    const error = decodeAnything(offsetCommitApi.request, 7, body.subarray(0, body.length - 1));
+    const error = decodeError(offsetCommitApi.request, 7, body.subarray(0, body.length - 1));
     expect(error?.field).toBe('topics[1].partitions[0].committedMetadata');
     expect(error?.message).toBe('topics[1].partitions[0].committedMetadata: needs 1 bytes, 0 are left');
   });
 
   test('rejects null in a non-nullable field', () => {
-    expect(decodeAnything(offsetCommitApi.request, 7, Buffer.from('ffff', 'hex'))?.message).toBe(
+    expect(decodeError(offsetCommitApi.request, 7, Buffer.from('ffff', 'hex'))?.message).toBe(
       'groupId: must not be null',
     );
   });
@@ -145,7 +145,7 @@ describe('decoding malformed input', () => {
     const at = body.indexOf(Buffer.from('010d', 'hex'));
     expect(at).toBeGreaterThan(0);
     body[at + 1] = 0x0e;
-    expect(decodeAnything(fetchApi.request, 15, body)?.field).toBe('replicaState');
+    expect(decodeError(fetchApi.request, 15, body)?.field).toBe('replicaState');
   });
 });
 

@@ -55,13 +55,13 @@ type IsDefault = (value: unknown) => boolean;
 
 /** Returns a predicate that checks whether a value equals the field's default, in which case it can be omitted. */
 export function compileIsDefault(field: Field): IsDefault {
-  const isDefault = isDefaultPresent(field);
+  const isDefault = compileIsDefaultNonNull(field);
   return (value) => value === undefined || (value === null ? field.default === null : isDefault(value));
 }
 
 /** Like `compileIsDefault`, for a value that is neither undefined nor null. */
-function isDefaultPresent({ kind, element, default: standard }: Field): IsDefault {
-  if (standard === null) return () => false;
+function compileIsDefaultNonNull({ kind, element, default: defaultValue }: Field): IsDefault {
+  if (defaultValue === null) return () => false;
   switch (kind) {
     case 'array':
       return (value) => (value as readonly unknown[]).length === 0;
@@ -74,11 +74,12 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
     case 'int64Saturating':
       // Kafka's default for some fields is 2^63−1, which a JavaScript number cannot hold. The schemas here use 2^53−1
       // instead, so accept both values as the default.
-      return (value) => value === standard || (value === 0x7fffffffffffffffn && standard === Number.MAX_SAFE_INTEGER);
+      return (value) =>
+        value === defaultValue || (value === 0x7fffffffffffffffn && defaultValue === Number.MAX_SAFE_INTEGER);
     case 'float64':
-      return (value) => Object.is(value, standard);
+      return (value) => Object.is(value, defaultValue);
     default:
-      return (value) => value === standard;
+      return (value) => value === defaultValue;
   }
 }
 

@@ -35,7 +35,7 @@ export type EncodedKeyAndValue = { readonly key: Buffer; readonly value: Buffer 
 
 const keyVersion = 0;
 
-export class CoordinatorRecordFamily<R extends CoordinatorRecordShape> {
+export class CoordinatorRecordCodec<R extends CoordinatorRecordShape> {
   readonly types: readonly CoordinatorRecordType[];
   readonly #byNumber: ReadonlyMap<number, CoordinatorRecordType>;
   readonly #byName: ReadonlyMap<string, CoordinatorRecordType>;

@@ -10,7 +10,7 @@ const eagerFrameBytesMax = 1024 * 1024;
  * The socket reads directly into a frame's buffer only if the buffer has at least this many free bytes. For less, the
  * extra read call costs more than the copy that it saves.
  */
-const roomBytesMin = 16 * 1024;
+const directReadBytesMin = 16 * 1024;
 
 export class FrameSplitter {
   /** The maximum frame size. A change applies to frames that start afterwards. */
@@ -48,7 +48,9 @@ export class FrameSplitter {
    */
   get room(): Buffer | null {
     const frame = this.#frame;
-    return frame === null || frame.length - this.#frameFilled < roomBytesMin ? null : frame.subarray(this.#frameFilled);
+    return frame === null || frame.length - this.#frameFilled < directReadBytesMin
+      ? null
+      : frame.subarray(this.#frameFilled);
   }
 
   /**

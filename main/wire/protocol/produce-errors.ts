@@ -9,7 +9,7 @@ export const ambiguousProduceErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNKNOWN_SERVER_ERROR,
 ]);
 
-export const sequenceErrors: ReadonlySet<number> = new Set([
+export const producerSequenceErrorCodes: ReadonlySet<number> = new Set([
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
   ErrorCode.UNKNOWN_PRODUCER_ID,
   ErrorCode.INVALID_PRODUCER_EPOCH,

@@ -76,7 +76,7 @@ export class WireReader {
     const start = this.take(8);
     const high = int32At(this.buffer, start);
     if (high <= highMax && high > highMin) return int64At(this.buffer, start);
-    return this.#int64BeyondHigh(start);
+    return this.#readLargeInt64(start);
   }
 
   /**
@@ -98,7 +98,7 @@ export class WireReader {
     return this.buffer.readBigInt64BE(this.take(8));
   }
 
-  #int64BeyondHigh(start: number): number {
+  #readLargeInt64(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);
     if (Number.isSafeInteger(narrow)) return narrow;

@@ -7,7 +7,7 @@ import { expect, test as base, type Locator, type Page } from '@playwright/test'
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
 import { holdRequests } from '../../support/hold-requests.ts';
-import { recordedPassword } from '../../support/connect/recorded-worker.ts';
+import { recordedConnectorPassword } from '../../support/connect/recorded-worker.ts';
 import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
 import { customerRecords, JourneyCluster } from './journey-cluster.ts';
@@ -284,7 +284,7 @@ for (const [kind, prefix] of [
       await connectors.submit('Save config');
       expect(journey.connectWorker.connector('db').info.config).toMatchObject({
         topic: kind,
-        'db.password': recordedPassword,
+        'db.password': recordedConnectorPassword,
       });
     });
 

@@ -180,12 +180,12 @@ export class TopicAdmin {
     const known = await this.#client.describe(this.#client.anyBroker(), name);
     const partition = known?.partitions[random.below(known.partitions.length)];
     if (partition === undefined) return;
-    const turned = [...this.#world.brokerIds].sort(() => random.next() - 0.5);
+    const shuffled = [...this.#world.brokerIds].sort(() => random.next() - 0.5);
     const count = random.below(3) === 0 ? 2 : 3;
-    const partitions = [{ partitionIndex: partition.partitionIndex, replicas: turned.slice(0, count) }];
+    const partitions = [{ partitionIndex: partition.partitionIndex, replicas: shuffled.slice(0, count) }];
     const response = await this.#request(alterPartitionReassignmentsApi, { timeoutMs, topics: [{ name, partitions }] });
     const code = response?.responses[0]?.partitions[0]?.errorCode ?? response?.errorCode;
-    this.#logResult(`replicas ${turned.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
+    this.#logResult(`replicas ${shuffled.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
   }
 
   /** Moves all of one broker's replicas of a topic to a random log directory. */

@@ -45,7 +45,7 @@ export class ConsumerProtocolMember {
    * Whether the coordinator is known to have this member's subscription and rebalance timeout. Until it is, every
    * heartbeat includes them.
    */
-  #isIntroduced = false;
+  #hasSentSubscription = false;
 
   constructor(client: SimulatedClient, options: ConsumerProtocolMemberOptions, history: HistoryRecorder) {
     this.#client = client;
@@ -89,7 +89,7 @@ export class ConsumerProtocolMember {
     if (this.#coordinator === null || !(await this.#learnTopic())) return false;
     if (this.#memberId === '') this.#memberId = `${this.#client.name}-${this.#client.random.below(1_000_000)}`;
     const owned = [{ topicId: this.#topicId, partitions: [...this.#fetcher.positions.keys()] }];
-    const introduction = this.#isIntroduced ? {} : { rebalanceTimeoutMs, subscribedTopicNames: [topic] };
+    const introduction = this.#hasSentSubscription ? {} : { rebalanceTimeoutMs, subscribedTopicNames: [topic] };
     const request = { groupId: group, memberId: this.#memberId, memberEpoch: this.#epoch, ...introduction };
     const topicPartitions = this.#epoch === 0 ? [] : owned;
     const startMs = this.#client.nowMs;
@@ -102,7 +102,7 @@ export class ConsumerProtocolMember {
       this.#failed(response?.errorCode ?? null);
       return false;
     }
-    this.#isIntroduced = true;
+    this.#hasSentSubscription = true;
     const member = this.#memberId;
     for (const partition of topicPartitions[0]?.partitions ?? []) {
       this.#history.held({ startMs, group, member, coordinator, topic, partition });
@@ -138,8 +138,8 @@ export class ConsumerProtocolMember {
     if (this.#coordinator === null) return false;
     const startMs = this.#client.nowMs;
     const topics = [{ name: topic, partitionIndexes: [...partitionIndexes] }];
-    const asked = { groupId: group, memberId: this.#memberId, memberEpoch: this.#epoch, topics };
-    const request = { groups: [asked], requireStable: true };
+    const groupRequest = { groupId: group, memberId: this.#memberId, memberEpoch: this.#epoch, topics };
+    const request = { groups: [groupRequest], requireStable: true };
     const response = await this.#client.request(this.#coordinator, offsetFetchApi, request, offsetFetchVersion);
     const found = response?.groups[0];
     if (found?.errorCode !== ErrorCode.NONE) {
@@ -196,7 +196,7 @@ export class ConsumerProtocolMember {
 
   #failed(errorCode: number | null): void {
     // After any failure, the next heartbeat must include the subscription and the rebalance timeout again.
-    this.#isIntroduced = false;
+    this.#hasSentSubscription = false;
     if (
       errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||
       errorCode === ErrorCode.UNKNOWN_MEMBER_ID ||

@@ -97,7 +97,7 @@ export class TransactionalCopier {
     this.#fetcher = new TopicFetcher(client, reading, history);
     this.#producer = new TransactionalProducer(
       {
-        toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),
+        toCoordinator: (to, api, request, version) => this.#sendToCoordinator(to, api, request, version),
         toLeader: (topic, partition, request, version) => this.#toLeader(topic, partition, request, version),
         retry: (step, attempt) => this.#retry(step, attempt),
       },
@@ -148,7 +148,7 @@ export class TransactionalCopier {
         groups: [{ groupId: group, topics: [{ name: input, partitionIndexes }] }],
         requireStable: true,
       };
-      const found = (await this.#coordinated({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
+      const found = (await this.#sendToCoordinator({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
       const rows = found?.topics[0]?.partitions ?? [];
       const code = found?.errorCode ?? null;
       const bad = rows.find((row) => row.errorCode !== ErrorCode.NONE)?.errorCode;
@@ -279,17 +279,22 @@ export class TransactionalCopier {
     throw new FatalStepError(`${what}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
   }
 
-  async #coordinated<Q, P>({ keyType, key }: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number) {
+  async #sendToCoordinator<Q, P>(
+    { keyType, key }: CoordinatorKey,
+    api: Api<Q, P>,
+    request: Writable<Q>,
+    version: number,
+  ) {
     const name = `${keyType} ${key}`;
     const cached = this.#coordinators.get(name);
     if (api.name === endTxnApi.name && cached !== undefined) this.#history.onEnding(cached);
     const known = cached ?? (await this.#findCoordinator(keyType, key));
     if (known === null) return null;
     this.#coordinators.set(name, known);
-    const answer = await this.#client.request(known, api, request, version);
+    const coordinatorResponse = await this.#client.request(known, api, request, version);
     // After any error, look up the coordinator again in case it has moved.
-    if (answer === null || !isFlawless(answer)) this.#coordinators.delete(name);
-    return answer;
+    if (coordinatorResponse === null || !hasNoErrorCode(coordinatorResponse)) this.#coordinators.delete(name);
+    return coordinatorResponse;
   }
 
   async #findCoordinator(keyType: 0 | 1, key: string): Promise<number | null> {
@@ -300,6 +305,6 @@ export class TransactionalCopier {
   }
 }
 
-function isFlawless(answer: unknown): boolean {
-  return !/"\w*rrorCode":[^0]/.test(JSON.stringify(answer));
+function hasNoErrorCode(coordinatorResponse: unknown): boolean {
+  return !/"\w*rrorCode":[^0]/.test(JSON.stringify(coordinatorResponse));
 }

@@ -59,9 +59,9 @@ export class TopicFetcher {
       if (leader !== null) byLeader.set(leader.id, [...(byLeader.get(leader.id) ?? []), partition]);
     }
     const rounds = [...byLeader].map(([leader, partitions]) => this.#fetch(leader, partitions, isStillWanted));
-    const areWell = await Promise.all(rounds);
+    const fetchResults = await Promise.all(rounds);
     const isKnown = [...this.positions.keys()].every((each) => this.#leaderFor(each) !== null);
-    if (areWell.every((isWell) => isWell) && isKnown) return;
+    if (fetchResults.every((isOk) => isOk) && isKnown) return;
     await this.#client.refresh(topic);
     await this.#client.sleep(backoffMs);
   }
@@ -90,12 +90,12 @@ export class TopicFetcher {
     const response = await this.#client.request(leader, fetchApi, request, lastVersionWithTopicNames);
     if (response === null || response.errorCode !== ErrorCode.NONE) return false;
     if (!isStillWanted()) return true;
-    let isWell = true;
+    let isOk = true;
     for (const each of response.responses[0]?.partitions ?? []) {
       if (each.errorCode === ErrorCode.NONE) this.#take(each, known.get(each.partitionIndex) ?? null, startMs);
-      else isWell = await this.#failed(each, leader);
+      else isOk = await this.#failed(each, leader);
     }
-    return isWell;
+    return isOk;
   }
 
   #take(response: PartitionResponse, leader: LeaderAndEpoch | null, startMs: number): void {

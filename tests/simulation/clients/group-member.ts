@@ -74,7 +74,7 @@ export class ClassicGroupMember {
       rebalanceTimeoutMs: joinTimeoutMs / 2,
       memberId: this.#memberId,
       protocolType: 'consumer',
-      protocols: [{ name: 'range', metadata: encodeNames([topic]) }],
+      protocols: [{ name: 'range', metadata: encodeSubscription([topic]) }],
     };
     const joined = await this.#client.request(coordinator, joinGroupApi, request, undefined, joinTimeoutMs);
     if (joined === null || joined.errorCode !== ErrorCode.NONE) {
@@ -126,7 +126,7 @@ export class ClassicGroupMember {
     const fetcher = new TopicFetcher(this.#client, options, this.#history);
     if (!(await this.#seek(generation, fetcher))) return;
     let isOver = false;
-    const watch = this.#beat(generation, () => isOver).then(() => {
+    const watch = this.#heartbeatLoop(generation, () => isOver).then(() => {
       isOver = true;
     });
     for (let polls = 1; !isOver && !this.#client.isStopped; polls++) {
@@ -164,16 +164,17 @@ export class ClassicGroupMember {
     return true;
   }
 
-  async #beat(generation: Generation, isOver: () => boolean): Promise<void> {
+  async #heartbeatLoop(generation: Generation, isOver: () => boolean): Promise<void> {
     const { group, sessionTimeoutMs } = this.#options;
-    let lastAnswerMs = this.#client.clock.monotonicMs();
+    let lastResponseMs = this.#client.clock.monotonicMs();
     while (!isOver() && !this.#client.isStopped) {
       await this.#client.sleep(sessionTimeoutMs / 6);
       const request = { groupId: group, generationId: generation.id, memberId: generation.memberId };
       const response = await this.#client.request(generation.coordinator, heartbeatApi, request);
-      if (response?.errorCode === ErrorCode.NONE) lastAnswerMs = this.#client.clock.monotonicMs();
+      if (response?.errorCode === ErrorCode.NONE) lastResponseMs = this.#client.clock.monotonicMs();
       else if (response !== null) return this.#handleError(response.errorCode, null);
-      else if (this.#client.clock.monotonicMs() - lastAnswerMs > sessionTimeoutMs) return this.#handleError(null, null);
+      else if (this.#client.clock.monotonicMs() - lastResponseMs > sessionTimeoutMs)
+        return this.#handleError(null, null);
     }
   }
 
@@ -233,7 +234,7 @@ export class ClassicGroupMember {
 }
 
 /** Encodes a version 0 subscription to the given topics, without user data. */
-function encodeNames(names: readonly string[]): Buffer {
+function encodeSubscription(names: readonly string[]): Buffer {
   return Buffer.concat([Buffer.from([0, 0]), int32(names.length), ...names.map((name) => string(name)), int32(-1)]);
 }
 

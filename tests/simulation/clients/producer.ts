@@ -120,10 +120,10 @@ export class SimulatedProducer {
       const isMaking = !this.#client.isStopped && this.#nextNumber < recordCountMax;
       for (const partition of this.#client.partitionsOf(topic)) {
         const lane = this.#lane(partition);
-        if (isMaking && lane.queue.length < queuedMax) this.#make(lane);
+        if (isMaking && lane.queue.length < queuedMax) this.#createBatch(lane);
         this.#drain(lane);
       }
-      this.#maybeRaiseEpoch();
+      this.#maybeBumpEpoch();
       if (!isMaking && [...this.#lanes.values()].every((lane) => isEmpty(lane))) break;
       await this.#client.sleep(pauseMs * (0.5 + this.#client.random.next()));
     }
@@ -152,7 +152,7 @@ export class SimulatedProducer {
     return lane;
   }
 
-  #make({ partition, queue }: PartitionQueue): void {
+  #createBatch({ partition, queue }: PartitionQueue): void {
     const count = 1 + this.#client.random.below(recordsPerBatchMax);
     const numbers = Array.from({ length: count }, () => this.#nextNumber++);
     for (const number of numbers) this.#history.sent(this.#client.name, number, this.#options.topic, partition);
@@ -265,7 +265,7 @@ export class SimulatedProducer {
    * Bumps the producer epoch if a failed batch has left a gap in a partition's sequence. It waits until all batches
    * that have a sequence number are finished, because the new epoch restarts every sequence at 0.
    */
-  #maybeRaiseEpoch(): void {
+  #maybeBumpEpoch(): void {
     if (this.#identity === null) return;
     for (const lane of this.#lanes.values()) {
       if (!lane.isUnresolved || hasSequenced(lane)) continue;

@@ -52,7 +52,7 @@ export class SettingsAdmin {
     const value = isRemoved ? null : kind.draw(this.#client.random);
     // Until the broker confirms the change, the setting may have either the old or the new value.
     setting.possible = [...possible, value];
-    const code = await kind.set(this.#asking(this.#client.anyBroker()), key, value);
+    const code = await kind.set(this.#senderFor(this.#client.anyBroker()), key, value);
     if (code === ErrorCode.NONE) setting.possible = [value];
     this.#note(`${kind.name} ${key} = ${value ?? 'nothing'}: ${code === null ? 'no answer' : errorName(code)}`);
   }
@@ -82,13 +82,13 @@ export class SettingsAdmin {
   /** Reads a setting, retrying until the broker responds. The caller enforces the timeout. */
   async #read(broker: number, kind: ClusterSettingKind, key: string): Promise<string | null> {
     for (;;) {
-      const value = await kind.get(this.#asking(broker), key);
+      const value = await kind.get(this.#senderFor(broker), key);
       if (value !== undefined) return value;
       await this.#client.sleep(retryMs);
     }
   }
 
-  #asking(broker: number): SendRequest {
+  #senderFor(broker: number): SendRequest {
     return (api, request) => this.#client.request(broker, api, request);
   }
 }

@@ -104,8 +104,8 @@ export class ShareMember {
       if (leader !== undefined) byLeader.set(leader, [...(byLeader.get(leader) ?? []), partition]);
     }
     const rounds = [...byLeader].map(async ([leader, partitions]) => this.#fetch(leader, partitions));
-    const areWell = await Promise.all(rounds);
-    if (areWell.length > 0 && areWell.every((isWell) => isWell)) return;
+    const fetchResults = await Promise.all(rounds);
+    if (fetchResults.length > 0 && fetchResults.every((isOk) => isOk)) return;
     await this.#client.refresh(topic);
   }
 

@@ -38,8 +38,8 @@ export class SimulatedClient {
    * The time until which each broker has throttled this client. The client sends no request to the broker before then
    * (KIP-219).
    */
-  readonly #quietUntilMs = new Map<number, number>();
-  #asked: number;
+  readonly #throttledUntilMs = new Map<number, number>();
+  #nextBrokerIndex: number;
   isStopped = false;
 
   constructor(world: ClientEnvironment, nodeId: number, name: string, brokerIds: readonly number[]) {
@@ -49,7 +49,7 @@ export class SimulatedClient {
     this.random = random;
     this.#world = world;
     this.#brokerIds = brokerIds;
-    this.#asked = random.below(brokerIds.length);
+    this.#nextBrokerIndex = random.below(brokerIds.length);
     const endpointOf = world.endpointOf ?? ((id: number) => ({ host: `node-${id}`, port: clientPortOf(id) }));
     const options = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackoffMsMax: 300, negotiate: true };
     this.#connections = new NodeConnections({ clock, network, random, clientId: name, endpointOf, ...options });
@@ -80,11 +80,11 @@ export class SimulatedClient {
   ) {
     try {
       const options = { timeoutMs, ...(version === undefined ? {} : { version }) };
-      const quietMs = (this.#quietUntilMs.get(broker) ?? 0) - this.clock.monotonicMs();
+      const quietMs = (this.#throttledUntilMs.get(broker) ?? 0) - this.clock.monotonicMs();
       if (quietMs > 0) await this.sleep(quietMs);
       const response = await this.#connections.send(broker, api, request, options);
       const throttleMs = throttleMsOf(response);
-      if (throttleMs > 0) this.#quietUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
+      if (throttleMs > 0) this.#throttledUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
       return response;
     } catch (error) {
       // Treat a ProtocolError as no response. It occurs when a broker that is shutting down no longer serves the API.
@@ -95,7 +95,7 @@ export class SimulatedClient {
 
   /** Picks brokers round-robin, so that a dead one is not retried forever. */
   anyBroker(): number {
-    return this.#brokerIds[this.#asked++ % this.#brokerIds.length] ?? 1;
+    return this.#brokerIds[this.#nextBrokerIndex++ % this.#brokerIds.length] ?? 1;
   }
 
   leaderOf(topic: string, partition: number): LeaderAndEpoch | null {
@@ -116,9 +116,9 @@ export class SimulatedClient {
   refresh(topic: string): Promise<void> {
     const running = this.#refreshing.get(topic);
     if (running !== undefined) return running;
-    const question = this.#refresh(topic).finally(() => this.#refreshing.delete(topic));
-    this.#refreshing.set(topic, question);
-    return question;
+    const refreshing = this.#refresh(topic).finally(() => this.#refreshing.delete(topic));
+    this.#refreshing.set(topic, refreshing);
+    return refreshing;
   }
 
   async #refresh(topic: string): Promise<void> {

@@ -35,7 +35,7 @@ const retryMs = 50;
 const describeTimeoutMs = 150;
 const upgradeType = 1;
 /** A voter removal that takes longer than this counts as slow. Removals in a healthy cluster are faster. */
-const longMs = 300;
+const slowRemovalMs = 300;
 
 export type VoterAdminOptions = {
   /** Returns the highest epoch that any quorum node has reported. */
@@ -58,7 +58,7 @@ export class VoterAdmin {
   isResting = false;
   #isResetDue = false;
   /** Violations found by the periodic checks. */
-  readonly #broken: string[] = [];
+  readonly #violations: string[] = [];
 
   readonly #world: VoterAdminOptions;
 
@@ -80,7 +80,7 @@ export class VoterAdmin {
         continue;
       }
       this.#checkQuorum(quorum);
-      if (!quorum.isDynamic) await this.#raise(broker);
+      if (!quorum.isDynamic) await this.#upgradeKraftVersion(broker);
       else if (!this.isResting) await this.#change(broker, quorum);
       await this.#client.sleep(pauseMs * (0.5 + random.next()));
     }
@@ -91,12 +91,12 @@ export class VoterAdmin {
     for (;;) {
       const broker = this.#client.anyBroker();
       if ((await this.#describe(broker))?.isDynamic === true) return;
-      await this.#raise(broker);
+      await this.#upgradeKraftVersion(broker);
       await this.#client.sleep(retryMs);
     }
   }
 
-  async #raise(broker: number): Promise<void> {
+  async #upgradeKraftVersion(broker: number): Promise<void> {
     const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType }];
     const response = await this.#client.request(broker, updateFeaturesApi, { timeoutMs, featureUpdates });
     this.#note(`kraft.version 1: ${response === null ? 'no answer' : errorName(response.errorCode)}`);
@@ -115,7 +115,7 @@ export class VoterAdmin {
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
-    this.isResting ||= this.#world.isPatient && this.#client.nowMs > askedMs + longMs;
+    this.isResting ||= this.#world.isPatient && this.#client.nowMs > askedMs + slowRemovalMs;
   }
 
   async #add(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
@@ -158,7 +158,7 @@ export class VoterAdmin {
   }
 
   #checkQuorum(quorum: Quorum): void {
-    this.#broken.push(...this.#differences(quorum));
+    this.#violations.push(...this.#differences(quorum));
     if (!this.#isResetDue) return;
     this.#isResetDue = false;
     const epoch = this.#world.epochNow();
@@ -168,7 +168,7 @@ export class VoterAdmin {
 
   /** Returns a message for each node whose voter status contradicts a confirmed change. */
   async check(): Promise<string[]> {
-    return [...this.#broken, ...this.#differences(await this.#known())];
+    return [...this.#violations, ...this.#differences(await this.#known())];
   }
 
   #differences({ voters, leaderEpoch }: Quorum): string[] {

@@ -25,7 +25,7 @@ export type ReceivedRequest = {
 };
 
 /** The password of the connector `db`. */
-export const recordedPassword = 'made-up-secret';
+export const recordedConnectorPassword = 'made-up-secret';
 
 const ok = (body: unknown, status = 200): Response => ({ status, body });
 

@@ -60,7 +60,7 @@ export class ChromiumHost {
       viewport: { width: 1280, height: 800 },
     });
     this.#context = context;
-    await context.route('**/*', (route) => this.#answer(route));
+    await context.route('**/*', (route) => this.#handleRequest(route));
     context.on('page', (page) => this.#onPage(page));
     return Number(readFileSync(join(this.#userDataDir, 'DevToolsActivePort'), 'utf8').split('\n')[0]);
   }
@@ -98,7 +98,7 @@ export class ChromiumHost {
     page.close().catch(() => undefined);
   }
 
-  async #answer(route: Route): Promise<void> {
+  async #handleRequest(route: Route): Promise<void> {
     const request = route.request();
     const url = this.protocol.fromBrowser(request.url());
     const frame = frameOf(request);

@@ -14,7 +14,7 @@ import { LogError } from '../../log/log-error.ts';
 import type { VerificationGuard } from '../../log/log-types.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type {
-  CoordinatorRecordFamily,
+  CoordinatorRecordCodec,
   CoordinatorRecordShape,
   EncodedKeyAndValue,
   WritableCoordinatorRecord,
@@ -35,7 +35,7 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly host: PartitionHost;
   readonly clock: Clock;
   readonly journal: Journal;
-  readonly family: CoordinatorRecordFamily<R>;
+  readonly family: CoordinatorRecordCodec<R>;
   readonly createMachine: StateMachineFactory<R, M>;
   readonly compression: CompressionType;
   /** The maximum batch size that the topic accepts (`max.message.bytes`). */

@@ -3,7 +3,7 @@
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
 import type {
-  CoordinatorRecordFamily,
+  CoordinatorRecordCodec,
   CoordinatorRecordShape,
 } from '../../../wire/protocol/coordinator-record-frame.ts';
 import { CodecNotLoaded } from '../../../wire/records/compression/codec-not-loaded.ts';
@@ -20,7 +20,7 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly clock: Clock;
   readonly topic: string;
   readonly partition: PartitionId;
-  readonly family: CoordinatorRecordFamily<R>;
+  readonly family: CoordinatorRecordCodec<R>;
   readonly machine: StateMachine<R>;
   /** The maximum number of bytes to read in one event-loop iteration. */
   readonly loadBytes: number;

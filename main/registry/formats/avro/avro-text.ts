@@ -2,7 +2,7 @@
 // aliases. Pure.
 
 import { JsonNumber, printJson, type Json, type PrintableJson } from '../../../serde/json/json-tree.ts';
-import { asJavaDouble, formatJavaDouble } from '../../../serde/schemas/java-numbers.ts';
+import { normalizeAsJavaDouble, formatJavaDouble } from '../../../serde/schemas/java-numbers.ts';
 import {
   fullName,
   isPrimitiveName,
@@ -143,7 +143,7 @@ function typedDefault(type: AvroType, value: Json): Json {
 }
 
 function javaNumbers(value: Json): Json {
-  if (value instanceof JsonNumber) return asJavaDouble(value);
+  if (value instanceof JsonNumber) return normalizeAsJavaDouble(value);
   if (value instanceof Map)
     return new Map([...(value as ReadonlyMap<string, Json>)].map(([k, v]) => [k, javaNumbers(v)]));
   return Array.isArray(value) ? (value as readonly Json[]).map(javaNumbers) : value;

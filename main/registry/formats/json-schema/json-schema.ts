@@ -1,7 +1,7 @@
 // Parses a JSON Schema and its references into a ParsedSchema. Pure.
 
 import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
-import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
+import { normalizeAsBigDecimal } from '../../../serde/schemas/java-numbers.ts';
 import { bundleJsonSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
 import { findJsonSchemaIncompatibilities } from './json-compatibility.ts';
@@ -56,7 +56,7 @@ export function parseJsonSchema(text: string, options: ParseOptions): ParsedSche
 }
 
 function withNumbers(value: Json): Json {
-  if (value instanceof JsonNumber) return asBigDecimal(value);
+  if (value instanceof JsonNumber) return normalizeAsBigDecimal(value);
   if (isArray(value)) return value.map(withNumbers);
   return isObject(value) ? new Map([...value].map(([key, each]) => [key, withNumbers(each)])) : value;
 }

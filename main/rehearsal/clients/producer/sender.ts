@@ -7,7 +7,7 @@ import { findTopicInResponse } from '../../../cluster/client/topic-in-response.t
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
-import { ambiguousProduceErrors, sequenceErrors } from '../../../wire/protocol/produce-errors.ts';
+import { ambiguousProduceErrors, producerSequenceErrorCodes } from '../../../wire/protocol/produce-errors.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderDiscoveryTracker, type LeaderDiscoveryEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
@@ -326,7 +326,7 @@ export class Sender {
     if (invalidatesMetadata(errorCode)) this.#metadata.noteStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
-    const isSequenceError = this.#isIdempotent && sequenceErrors.has(errorCode);
+    const isSequenceError = this.#isIdempotent && producerSequenceErrorCodes.has(errorCode);
     // A sequence error on the oldest unacknowledged batch cannot be fixed by a retry, so bump the producer epoch. On a
     // later batch, it means only that an earlier batch must be retried first.
     if (isSequenceError && queue.unanswered[0] === batch) queue.needsNewEpoch = true;

@@ -6,7 +6,7 @@ import { encodeHex } from '../../../core/bytes.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
 import { ByteWriter } from '../../schemas/byte-writer.ts';
-import type { MessageTypes } from '../../schemas/protobuf/message-types.ts';
+import type { ProtoMessageTypes } from '../../schemas/protobuf/message-types.ts';
 
 const [version, uncompressed, zlib] = [3, 0, 5];
 const headerBytes = 18;
@@ -48,7 +48,7 @@ function inflate(compressed: Uint8Array): Uint8Array {
  * Returns a .proto file's message names in the order in which AWS Glue numbers them: sorted by full name, including the
  * generated entry types of maps.
  */
-export function glueMessageNames(types: MessageTypes): readonly string[] {
+export function glueMessageNames(types: ProtoMessageTypes): readonly string[] {
   const pascalCase = (name: string): string => name.replace(/(?:^|_+)(.)/g, (_, first: string) => first.toUpperCase());
   const entriesOf = (name: string): readonly string[] =>
     [...(types.known(name)?.fields.values() ?? [])]

@@ -1,7 +1,7 @@
 // Converts the output of the MessagePack and CBOR libraries to the value types that Highwater's decoders use. Pure.
 
 import { errorMessage } from '../../../core/error-message.ts';
-import { hexText, SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
+import { formatPrefixedHex, SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
 import { printDecodedValue } from '../../schemas/value-json.ts';
 
@@ -21,7 +21,7 @@ export function decodeWithLibrary(
     if (typeof value === 'bigint') return toNumberIfSafe(value);
     if (typeof value !== 'object' || value === null) return value ?? null;
     if (value instanceof DecimalValue || value instanceof TimeValue) return value;
-    if (value instanceof Uint8Array) return hexText(value);
+    if (value instanceof Uint8Array) return formatPrefixedHex(value);
     if (Array.isArray(value)) return value.map((item) => convert(item, depth + 1));
     const isMap = value instanceof Map;
     const entries: Iterable<readonly [unknown, unknown]> = isMap ? value : Object.entries(value);

@@ -30,8 +30,8 @@ export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) =
   };
   return (bytes) => {
     try {
-      const [alone, withNames] = [printDecodedValue(plain(bytes, 0)), printDecodedValue(named(bytes, 0))];
-      return alone === withNames || isWrittenAs(alone, withNames) ? alone : withNames;
+      const [withoutNames, withNames] = [printDecodedValue(plain(bytes, 0)), printDecodedValue(named(bytes, 0))];
+      return withoutNames === withNames || isWrittenAs(withoutNames, withNames) ? withoutNames : withNames;
     } catch (error) {
       if (error instanceof SchemaProblem) return null;
       throw error;

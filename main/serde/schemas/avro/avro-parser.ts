@@ -171,7 +171,7 @@ export class AvroParser {
   }
 
   #field(field: JsonObject, record: AvroName): AvroField {
-    const name = this.#checked(field.get('name'), `a field of ${fullName(record)}`);
+    const name = this.#validateName(field.get('name'), `a field of ${fullName(record)}`);
     const type = field.get('type');
     if (type === undefined) throw new InvalidSchema(`field "${name}" of ${fullName(record)} has no type`);
     const order = field.get('order') ?? 'ascending';
@@ -197,7 +197,7 @@ export class AvroParser {
     const name = this.#nameOf(schema, space);
     const symbols = schema.get('symbols');
     if (!isArray(symbols)) throw new InvalidSchema(`enum ${fullName(name)} has no symbols`);
-    const checked = symbols.map((symbol) => this.#checked(symbol, `a symbol of enum ${fullName(name)}`));
+    const checked = symbols.map((symbol) => this.#validateName(symbol, `a symbol of enum ${fullName(name)}`));
     const seen = new Set<string>();
     const twice = checked.find((symbol) => seen.size === seen.add(symbol).size);
     if (twice !== undefined) throw new InvalidSchema(`enum ${fullName(name)} has the symbol ${twice} twice`);
@@ -234,14 +234,14 @@ export class AvroParser {
     const given = schema.get('name');
     if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${shortened(schema)}`);
     const name = parseAvroName(given, textOf(schema, 'namespace') ?? enclosing);
-    this.#checked(name.name, 'a type');
+    this.#validateName(name.name, 'a type');
     if (this.#rules.isNew && name.space !== '') {
-      for (const part of name.space.split('.')) this.#checked(part, 'a namespace');
+      for (const part of name.space.split('.')) this.#validateName(part, 'a namespace');
     }
     return name;
   }
 
-  #checked(name: Json | undefined, what: string): string {
+  #validateName(name: Json | undefined, what: string): string {
     const { isNew, isLenient } = this.#rules;
     if (typeof name === 'string' && (isLenient === true || (isNew ? newName : olderName).test(name))) return name;
     const given = name === undefined ? 'no name' : `the name ${shortened(name)}`;

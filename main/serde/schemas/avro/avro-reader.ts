@@ -1,7 +1,7 @@
 // Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
 // are formatted for display. Pure.
 
-import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, formatPrefixedHex } from '../byte-reader.ts';
 import { formatDecimal, decodeTwosComplement } from '../decimals.ts';
 import { formatEpochNanoseconds } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
@@ -72,7 +72,7 @@ const primitives: Readonly<Record<AvroPrimitiveType['kind'], Read>> = {
   long: (reader) => reader.long('a long'),
   float: (reader) => reader.float(),
   double: (reader) => reader.double(),
-  bytes: (reader) => hexText(bytesOf(reader)),
+  bytes: (reader) => formatPrefixedHex(bytesOf(reader)),
   string: (reader) => reader.string(Number(reader.long('a length')), 'a string'),
 };
 
@@ -160,13 +160,13 @@ function fixedReader(type: FixedType): Read {
   const logical = logicalTypeOf(type);
   if (logical?.kind === 'decimal') return (reader) => decimal(reader.take(size, name), logical.scale);
   if (logical?.kind === 'uuid') return (reader) => uuidText(reader.take(size, name));
-  return (reader) => hexText(reader.take(size, name));
+  return (reader) => formatPrefixedHex(reader.take(size, name));
 }
 
 function arrayReader(read: Read): Read {
   return (reader) => {
     const items: unknown[] = [];
-    forEachInBlocks(reader, () => items.push(reader.within(`[${items.length}]`, () => read(reader))));
+    forEachBlockItem(reader, () => items.push(reader.within(`[${items.length}]`, () => read(reader))));
     return items;
   };
 }
@@ -174,7 +174,7 @@ function arrayReader(read: Read): Read {
 function mapReader(read: Read): Read {
   return (reader) => {
     const entries: [string, unknown][] = [];
-    forEachInBlocks(reader, () => {
+    forEachBlockItem(reader, () => {
       const key = reader.text(bytesOf(reader), 'a key');
       entries.push([key, reader.within(key, () => read(reader))]);
     });
@@ -215,7 +215,7 @@ export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, {
  * Reads the blocks of an Avro array or map and calls `take` for each item. Each block starts with its item count, and a
  * count of 0 marks the end. A negative count is followed by the block's size in bytes.
  */
-function forEachInBlocks(reader: ByteReader, take: () => void): void {
+function forEachBlockItem(reader: ByteReader, take: () => void): void {
   let total = 0;
   for (;;) {
     let count = Number(reader.long('a block'));
@@ -236,7 +236,7 @@ function decimal(bytes: Uint8Array, scale: number): DecimalValue {
 }
 
 function uuidText(bytes: Uint8Array): string {
-  return hexText(bytes)
+  return formatPrefixedHex(bytes)
     .slice(2)
     .replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }

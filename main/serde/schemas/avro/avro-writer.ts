@@ -130,16 +130,16 @@ class AvroWriter {
 
   #union(branches: readonly AvroType[], value: Json): void {
     const start = this.out.length;
-    const fitting = candidateBranches(branches, value);
+    const candidates = candidateBranches(branches, value);
     const problems: ValueProblem[] = [];
     const written = new Map<number, Uint8Array>();
-    for (const [position, index] of fitting.entries()) {
+    for (const [position, index] of candidates.entries()) {
       const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
       // A value can match several record types of a union, so keep trying while the next candidate is a record type. A
       // field's default value is never ambiguous: it uses the first branch that matches.
-      const hasRival = !this.#isDefault && isRecord(branches[fitting[position + 1] ?? -1]);
-      if (problem === null && written.size === 0 && !hasRival) return;
+      const hasNextRecordCandidate = !this.#isDefault && isRecord(branches[candidates[position + 1] ?? -1]);
+      if (problem === null && written.size === 0 && !hasNextRecordCandidate) return;
       if (problem === null) written.set(index, this.out.writtenFrom(start));
       else problems.push(problem);
       this.out.cutTo(start);

@@ -17,7 +17,7 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
   const branch = branches[index];
   if (branch === undefined) return value;
   const best = writableBranches(branches, value);
-  const chosen = best.length > 0 ? best : [unwritableBranch(branches, value)?.index];
+  const chosen = best.length > 0 ? best : [guessBranch(branches, value)?.index];
   return chosen.length === 1 && chosen[0] === index ? value : new Map([[branchName(branch), value]]);
 }
 
@@ -27,7 +27,7 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
  */
 export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [index] = writableBranches(branches, value);
-  return index === undefined ? unwritableBranch(branches, value) : { index, value };
+  return index === undefined ? guessBranch(branches, value) : { index, value };
 }
 
 function writableBranches(branches: readonly AvroType[], value: Json): readonly number[] {
@@ -39,7 +39,7 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
  * Picks a union branch for a value that no branch can encode directly. A value such as {"int": 5} gets the branch that
  * it names. Any other value gets the most likely branch.
  */
-function unwritableBranch(branches: readonly AvroType[], value: Json): BranchMatch | null {
+function guessBranch(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [first] = candidateBranches(branches, value);
   return unwrapNamedBranch(branches, value) ?? (first === undefined ? null : { index: first, value });
 }

@@ -18,7 +18,7 @@ const timestamp = (unitNanoseconds: bigint, isLocal: boolean): LogicalType => ({
   isLocal,
 });
 
-const ofNumbers: Readonly<Record<string, LogicalType>> = {
+const avroTemporalTypes: Readonly<Record<string, LogicalType>> = {
   'int date': { kind: 'date', unitNanoseconds: dayNanoseconds },
   'int time-millis': { kind: 'time', unitNanoseconds: milli },
   'long time-micros': { kind: 'time', unitNanoseconds: micro },
@@ -34,7 +34,7 @@ const ofNumbers: Readonly<Record<string, LogicalType>> = {
  * The logical types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
  * timestamps are local times. It writes a column with a time zone as an ISO 8601 string instead.
  */
-const ofConnectNumbers: Readonly<Record<string, LogicalType>> = {
+const connectTemporalTypes: Readonly<Record<string, LogicalType>> = {
   'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
   'int org.apache.kafka.connect.data.Time': { kind: 'time', unitNanoseconds: milli },
   'long org.apache.kafka.connect.data.Timestamp': timestamp(milli, false),
@@ -65,7 +65,7 @@ export function connectLogicalTypeOf(
   parameters: Json | undefined,
 ): LogicalType | null {
   if (typeof name !== 'string') return null;
-  if (name !== 'org.apache.kafka.connect.data.Decimal') return ofConnectNumbers[`${kind} ${name}`] ?? null;
+  if (name !== 'org.apache.kafka.connect.data.Decimal') return connectTemporalTypes[`${kind} ${name}`] ?? null;
   const scale = isObject(parameters) ? parameters.get('scale') : undefined;
   const hasScale = typeof scale === 'string' && /^\d{1,3}$/.test(scale);
   return kind === 'bytes' && hasScale ? { kind: 'decimal', precision: 0, scale: Number(scale) } : null;
@@ -82,7 +82,7 @@ export function logicalTypeOf(type: AvroType): LogicalType | null {
     return { kind: 'decimal', precision: numberOf(properties, 'precision'), scale: numberOf(properties, 'scale') };
   }
   if (name === 'uuid' && (kind === 'string' || (type.kind === 'fixed' && type.size === 16))) return { kind: 'uuid' };
-  return ofNumbers[`${kind} ${name}`] ?? null;
+  return avroTemporalTypes[`${kind} ${name}`] ?? null;
 }
 
 function numberOf(properties: AvroProperties, name: string): number {

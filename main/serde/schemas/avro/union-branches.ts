@@ -102,9 +102,9 @@ function rankOf(branch: AvroType, value: Json): number | null {
     return ranksOfText.get(resolved.kind) ?? null;
   }
   if (value instanceof JsonNumber) {
-    const isWhole = /^-?\d+$/.test(value.text);
+    const isInteger = /^-?\d+$/.test(value.text);
     if (logical !== null || isVariableDecimal(resolved)) return 6;
-    return (isWhole ? ranksOfWhole : ranksOfFraction).get(resolved.kind) ?? null;
+    return (isInteger ? ranksOfInteger : ranksOfFraction).get(resolved.kind) ?? null;
   }
   if (isObject(value)) return resolved.kind === 'record' ? 0 : resolved.kind === 'map' ? 1 : null;
   return resolved.kind === 'array' ? 0 : null;
@@ -119,7 +119,7 @@ const ranksOfText: Ranks = new Map([
   ['long', 6],
   ['int', 7],
 ]);
-const ranksOfWhole: Ranks = new Map([
+const ranksOfInteger: Ranks = new Map([
   ['int', 0],
   ['long', 1],
   ['double', 2],

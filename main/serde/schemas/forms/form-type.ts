@@ -53,13 +53,13 @@ export type ChosenOption = { readonly index: number; readonly value: Json };
  * nested.
  */
 export function needsWideLayout(type: FormType, depth = 0): boolean {
-  if (type.kind === 'record' || depth > broadDepthMax) return true;
+  if (type.kind === 'record' || depth > wideLayoutDepthMax) return true;
   if (type.kind === 'list' || type.kind === 'map') return needsWideLayout(type.items(), depth + 1);
   return type.kind === 'choice' && type.options().some((option) => needsWideLayout(option, depth + 1));
 }
 
 /** The depth at which `needsWideLayout` stops, because a list type can contain itself. */
-const broadDepthMax = 3;
+const wideLayoutDepthMax = 3;
 
 /**
  * Returns the value that an empty form starts with, such as an empty string or list. A record starts with those
@@ -70,7 +70,7 @@ export function initialFormValue(type: FormType, depth = 0): Json {
     case 'record': {
       const blank = new Map<string, Json>();
       for (const field of type.fields()) {
-        if (field.absent === null && needsNoInput(field.type) && depth < blankDepthMax) {
+        if (field.absent === null && needsNoInput(field.type) && depth < initialValueDepthMax) {
           blank.set(field.name, initialFormValue(field.type, depth + 1));
         }
       }
@@ -104,7 +104,7 @@ export function initialFormValue(type: FormType, depth = 0): Json {
 }
 
 /** The depth at which `initialFormValue` stops, because a record can have a required field of its own type. */
-const blankDepthMax = 5;
+const initialValueDepthMax = 5;
 
 /**
  * Whether a value of this type can be created without user input. A record, list or map can start empty, and an enum
@@ -144,11 +144,11 @@ export function withFieldValue(
 ): JsonObject {
   const members = isObject(value) ? [...value] : [];
   const isOf = ({ name, alias }: FormField, key: string): boolean => key === name || key === alias;
-  const isRival = (key: string): boolean =>
+  const isInSameOneof = (key: string): boolean =>
     next !== undefined &&
     Boolean(field.oneof) &&
     fields.some((other) => other.name !== field.name && other.oneof === field.oneof && isOf(other, key));
-  const kept = members.filter(([key]) => !isRival(key));
+  const kept = members.filter(([key]) => !isInSameOneof(key));
   const at = kept.findIndex(([key]) => isOf(field, key));
   if (next === undefined) return new Map(kept.filter(([key]) => !isOf(field, key)));
   if (at >= 0) return new Map(kept.map(([key, each], index) => [key, index === at ? next : each]));

@@ -121,14 +121,14 @@ function objectForm(schema: JsonObject, root: Json): FormType {
   const fieldOf = ([name, each]: readonly [string, Json]): FormField => {
     const merged = resolved(each, root);
     const [doc, given] = [merged.get('description'), merged.get('default')];
-    const isNeeded = isArray(required) && required.includes(name);
+    const isRequired = isArray(required) && required.includes(name);
     // JSON Schema defaults are annotations and are never filled in, so the form only displays them.
     const absent = given === undefined ? 'left out' : `left out, default ${printJson(given)}`;
     return {
       name,
       type: formOf(each, root),
       doc: typeof doc === 'string' ? doc : null,
-      absent: isNeeded ? null : absent,
+      absent: isRequired ? null : absent,
     };
   };
   return { kind: 'record', words: 'object', fields: () => Array.from(properties, fieldOf) };

@@ -1,6 +1,6 @@
 // Builds the input form description for a Protobuf message. Pure.
 
-import { connectTypeOfMessage } from '../protobuf/connect-types.ts';
+import { findConnectTextConverter } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../protobuf/proto-reader.ts';
 import type { FormField, FormType } from './form-type.ts';
@@ -36,14 +36,20 @@ function fieldOf(field: MessageField): FormField {
       : isRepeated
         ? { kind: 'list', words: 'list', items: () => one }
         : one;
-  const absent = isRequired ? null : mapKey !== null || isRepeated ? 'none' : hasPresence ? 'not set' : zeroOf(type);
+  const absent = isRequired
+    ? null
+    : mapKey !== null || isRepeated
+      ? 'none'
+      : hasPresence
+        ? 'not set'
+        : describeDefault(type);
   return { name, ...(jsonName === name ? {} : { alias: jsonName }), type: form, doc: null, absent, oneof };
 }
 
 function valueForm(type: ValueType): FormType {
   switch (type.kind) {
     case 'message': {
-      const connect = connectTypeOfMessage(type);
+      const connect = findConnectTextConverter(type);
       return connect === null ? buildProtobufForm(type) : { kind: 'text', words: connect.words };
     }
     case 'enum':
@@ -65,7 +71,7 @@ function scalarForm(name: ScalarName): FormType {
 }
 
 /** Describes the default value that consumers see for an unset field. */
-function zeroOf(type: ValueType): string {
+function describeDefault(type: ValueType): string {
   if (type.kind === 'enum') return type.names.get(0) ?? '0';
   if (type.kind === 'message') return 'not set';
   return type.name === 'bool' ? 'false' : type.name === 'string' || type.name === 'bytes' ? 'empty' : '0';

@@ -19,7 +19,7 @@ const mapKeywords: ReadonlySet<string> = new Set([
   'dependentSchemas',
 ]);
 /** Keywords that exist only to make a schema referable. They are not copied, because the bundle has its own `$defs`. */
-const addressKeywords: ReadonlySet<string> = new Set([
+const identifierKeywords: ReadonlySet<string> = new Set([
   ...['$id', 'id', '$anchor', '$dynamicAnchor', '$recursiveAnchor', '$defs', 'definitions'],
 ]);
 /**
@@ -73,7 +73,7 @@ class Bundler {
         copy.set('$ref', this.#pointer(value, location) ?? this.#pointer(value, start) ?? value);
       } else if (schemaKeywords.has(keyword)) copy.set(keyword, this.#copy(value, location, start));
       else if (mapKeywords.has(keyword) && isObject(value)) copy.set(keyword, copyAll(value));
-      else if (!addressKeywords.has(keyword) && !isCustomObject(keyword, value)) copy.set(keyword, value);
+      else if (!identifierKeywords.has(keyword) && !isCustomObject(keyword, value)) copy.set(keyword, value);
     }
     return copy;
   }

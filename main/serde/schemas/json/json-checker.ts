@@ -17,8 +17,8 @@ export function createJsonSchemaValidator(text: string): (value: Json) => void {
   return (value) => {
     const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));
     if (valid) return;
-    const worst = mostSpecificError(errors);
-    throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), describeError(worst));
+    const mostSpecific = mostSpecificError(errors);
+    throw new ValueProblem(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific));
   };
 }
 
@@ -43,7 +43,7 @@ function asInvalidSchema<Result>(run: () => Result): Result {
 }
 
 /** Keywords whose errors only indicate that a nested schema failed. */
-const wrappers = new Set([
+const summaryKeywords = new Set([
   ...['properties', 'patternProperties', 'items', 'prefixItems', 'allOf', '$ref', '$recursiveRef', 'dependentSchemas'],
   ...['additionalProperties', 'unevaluatedProperties', 'additionalItems', 'unevaluatedItems', 'if', 'then', 'else'],
 ]);
@@ -53,7 +53,7 @@ const wrappers = new Set([
  * from `anyOf` or `oneOf`, an error in a nested value is preferred.
  */
 function mostSpecificError(errors: readonly OutputUnit[]): OutputUnit | undefined {
-  const first = errors.find(({ keyword }) => !wrappers.has(keyword));
+  const first = errors.find(({ keyword }) => !summaryKeywords.has(keyword));
   if (first?.keyword !== 'anyOf' && first?.keyword !== 'oneOf') return first ?? errors[0];
   const inside = errors.filter(({ instanceLocation }) => instanceLocation.startsWith(`${first.instanceLocation}/`));
   return inside.length === 0 ? first : mostSpecificError(inside);

@@ -10,7 +10,7 @@ export type JsonReference = { readonly name: string; readonly schema: string };
 export type JsonLocation = { readonly json: Json; readonly document: Json; readonly base: string };
 
 /** The base URI for schemas without an `$id`. */
-const noBase = 'schema:///';
+const defaultBaseUri = 'schema:///';
 const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d-\d\d)\//;
 /** The maximum depth at which `$id` and anchors are indexed. */
 const depthMax = 100;
@@ -23,13 +23,13 @@ export class JsonSchemaRefResolver {
   readonly #named = new Map<string, JsonLocation>();
 
   constructor(document: Json, references: readonly JsonReference[]) {
-    this.root = this.#add(document, noBase);
+    this.root = this.#add(document, defaultBaseUri);
     for (const { name, schema } of references) {
       const json = parseJson(schema);
       const address = resolved(name, this.root.base);
       const location = this.#add(json, address);
       this.#locations.set(address, location);
-      this.#locations.set(resolved(name, noBase), location);
+      this.#locations.set(resolved(name, defaultBaseUri), location);
       this.#named.set(name.split('#')[0] ?? name, location);
     }
   }

@@ -2,7 +2,7 @@
 // Highwater displays and accepts their values as text, such as "19.99". Pure.
 
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
-import { hexText } from '../byte-reader.ts';
+import { formatPrefixedHex } from '../byte-reader.ts';
 import { parseHexText } from '../byte-text.ts';
 import { formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
 import { encodeTwosComplement, parseDecimal, decodeTwosComplement } from '../decimals.ts';
@@ -10,7 +10,7 @@ import { DecimalValue, TimeValue } from '../typed-values.ts';
 import type { DecodedObject } from '../value-json.ts';
 import type { MessageType } from './message-types.ts';
 
-export type ConnectType = {
+export type ConnectTextConverter = {
   readonly kind: 'decimal' | 'date' | 'time';
   readonly fields: readonly string[];
   /** A description of the text format in which a value is entered. */
@@ -32,7 +32,7 @@ function numberFields(fields: Readonly<Record<string, number | bigint>>): Map<st
   return new Map(Object.entries(fields).map(([name, value]) => [name, new JsonNumber(String(value))]));
 }
 
-const decimal: ConnectType = {
+const decimal: ConnectTextConverter = {
   kind: 'decimal',
   fields: ['value', 'precision', 'scale'],
   words: 'decimal, like 19.99',
@@ -46,12 +46,12 @@ const decimal: ConnectType = {
     const precision = String(parsed.unscaled).replace('-', '').length;
     return numberFields({ precision, scale: parsed.scale }).set(
       'value',
-      hexText(encodeTwosComplement(parsed.unscaled)),
+      formatPrefixedHex(encodeTwosComplement(parsed.unscaled)),
     );
   },
 };
 
-const date: ConnectType = {
+const date: ConnectTextConverter = {
   kind: 'date',
   fields: ['year', 'month', 'day'],
   words: 'date, like 2026-01-31',
@@ -66,7 +66,7 @@ const date: ConnectType = {
   },
 };
 
-const time: ConnectType = {
+const time: ConnectTextConverter = {
   kind: 'time',
   fields: ['hours', 'minutes', 'seconds', 'nanos'],
   words: 'time of day, like 12:30:00',
@@ -84,7 +84,7 @@ const time: ConnectType = {
   },
 };
 
-const byName: ReadonlyMap<string, ConnectType> = new Map([
+const byName: ReadonlyMap<string, ConnectTextConverter> = new Map([
   ['confluent.type.Decimal', decimal],
   ['google.type.Date', date],
   ['google.type.TimeOfDay', time],
@@ -94,7 +94,7 @@ const byName: ReadonlyMap<string, ConnectType> = new Map([
  * Returns the text converter for a decimal, date or time message type, or null for any other type. Both the type's name
  * and its field names must match.
  */
-export function connectTypeOfMessage({ fullName, fields }: MessageType): ConnectType | null {
+export function findConnectTextConverter({ fullName, fields }: MessageType): ConnectTextConverter | null {
   const found = byName.get(fullName);
   if (found === undefined) return null;
   return Array.from(fields.values(), ({ name }) => name).join() === found.fields.join() ? found : null;

@@ -69,7 +69,7 @@ export type MessageField = {
   readonly oneof: string | null;
 };
 
-export class MessageTypes {
+export class ProtoMessageTypes {
   /**
    * The full names of the message types declared in the schema text. The entry types that protoc generates for maps are
    * left out.
@@ -84,7 +84,7 @@ export class MessageTypes {
   readonly #messages = new Map<string, MessageType>();
   readonly #enums = new Map<string, EnumType>();
   /** The extension fields of each message type, by the type's full name. */
-  readonly #extensions = new Map<string, Declared[]>();
+  readonly #extensions = new Map<string, DeclaredField[]>();
   /**
    * The messages whose fields are not resolved yet. A work list is used because recursion would overflow the stack on a
    * long chain of types.
@@ -102,11 +102,11 @@ export class MessageTypes {
     if (first === undefined) throw new InvalidSchema('there is no message in this file');
     const wellKnown = parseProtoFiles(wellKnownProtoSource);
     this.#names = new ProtoNameResolver(first, [...wellKnown, ...others]);
-    const placesOf = (file: ProtoFile) =>
+    const fileEntriesOf = (file: ProtoFile) =>
       rootsOf(file)
         .flatMap(withGroups)
         .map(({ fullName }) => [fullName, file] as const);
-    this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(placesOf));
+    this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(fileEntriesOf));
     this.names = declaredNames(this.#files.flatMap(messagesOf));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
     for (const file of this.#files) this.#addExtensions(file);
@@ -220,7 +220,7 @@ export class MessageTypes {
     const file = this.#fileOf.get(scope);
     if (type?.kind !== 'message' || file === undefined) return [];
     const features = resolveFileFeatures(file);
-    const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): Declared[] => [
+    const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): DeclaredField[] => [
       ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
       ...own.groups.map((group) => ({ field: groupToField(group), scope, features, oneof, isGroup: true })),
     ];
@@ -237,7 +237,7 @@ export class MessageTypes {
     return fields.toSorted((a, b) => a.number - b.number);
   }
 
-  #field({ field, scope, features: inherited, oneof, isGroup }: Declared): MessageField {
+  #field({ field, scope, features: inherited, oneof, isGroup }: DeclaredField): MessageField {
     const { name, number, options } = field;
     const { presence, repeatedEncoding, messageEncoding } = applyFeatureOptions(inherited, options);
     const map = this.#names.mapType(field.type, scope);
@@ -296,7 +296,7 @@ export class MessageTypes {
 }
 
 /** A field with the context of its declaration. Type names are resolved from `scope`. */
-type Declared = {
+type DeclaredField = {
   readonly field: FieldDeclaration;
   readonly scope: string;
   readonly features: ProtoEditionFeatures;

@@ -2,7 +2,7 @@
 // as a message, and otherwise shown as hex. Pure.
 
 import { decodeUtf8 } from '../../../core/bytes.ts';
-import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
 import type { DecodedObject } from '../value-json.ts';
 
 const depthMax = 100;
@@ -11,7 +11,7 @@ export const groupWireTypes = { start: 3, end: 4 } as const;
 
 type Tag = readonly [number: number, wire: number];
 
-export function readWithoutSchema(bytes: Uint8Array, from: number): unknown {
+export function decodeProtobufWithoutSchema(bytes: Uint8Array, from: number): unknown {
   return readFields(new ByteReader(bytes, from), 0);
 }
 
@@ -52,12 +52,12 @@ export function readUnknownField(reader: ByteReader, [number, wire]: Tag, depth 
 function guess(bytes: Uint8Array, depth: number): unknown {
   const text = decodeUtf8(bytes);
   if (text !== null && !/[\u0000-\u0008\u000e-\u001f]/.test(text)) return text;
-  if (depth >= depthMax) return hexText(bytes);
+  if (depth >= depthMax) return formatPrefixedHex(bytes);
   try {
     return readFields(new ByteReader(bytes), depth + 1);
   } catch (error) {
     if (!(error instanceof SchemaProblem)) throw error;
-    return hexText(bytes);
+    return formatPrefixedHex(bytes);
   }
 }
 

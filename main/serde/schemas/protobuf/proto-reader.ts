@@ -1,16 +1,16 @@
 // Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
-import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
 import { parseProtobufBytes } from '../byte-text.ts';
 import { formatProtoDuration, formatEpochNanoseconds } from '../date-times.ts';
-import { DurationValue, MembersWithDefaults, TimeValue } from '../typed-values.ts';
+import { DurationValue, DecodedProtoMessage, TimeValue } from '../typed-values.ts';
 import type { DecodedObject } from '../value-json.ts';
-import { connectTypeOfMessage } from './connect-types.ts';
+import { findConnectTextConverter } from './connect-types.ts';
 import {
   scalarWireTypes,
   type MessageField,
   type MessageType,
-  type MessageTypes,
+  type ProtoMessageTypes,
   type ScalarName,
   type ValueType,
 } from './message-types.ts';
@@ -34,14 +34,14 @@ const scalars: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
   sfixed64: (reader) => toNumberIfSafe(BigInt.asIntN(64, reader.fixed64())),
   bool: (reader) => reader.varint('a bool') !== 0n,
   string: (reader) => reader.text(readLengthDelimited(reader), 'a string'),
-  bytes: (reader) => hexText(readLengthDelimited(reader)),
+  bytes: (reader) => formatPrefixedHex(readLengthDelimited(reader)),
 };
 
 export class ProtoReader {
-  readonly #types: MessageTypes;
+  readonly #types: ProtoMessageTypes;
   readonly #defaults = new Map<MessageType, DecodedObject>();
 
-  constructor(types: MessageTypes) {
+  constructor(types: ProtoMessageTypes) {
     this.#types = types;
   }
 
@@ -56,7 +56,7 @@ export class ProtoReader {
    */
   #message(reader: ByteReader, type: MessageType, group: number | null = null): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
-    const result = new MembersWithDefaults(this.#defaultsOf(type));
+    const result = new DecodedProtoMessage(this.#defaultsOf(type));
     while (group !== null || reader.left > 0) {
       const [number, wire] = readTag(reader);
       if (wire === groupWireTypes.end && number === group) break;
@@ -67,7 +67,7 @@ export class ProtoReader {
       }
       reader.within(field.name, () => this.#field(reader, field, wire, result));
     }
-    return this.#plain(type.fullName, result);
+    return this.#toJsonForm(type.fullName, result);
   }
 
   #field(reader: ByteReader, field: MessageField, wire: number, result: DecodedObject): void {
@@ -129,7 +129,7 @@ export class ProtoReader {
         const inner = new ByteReader(readLengthDelimited(reader));
         inner.path.push(...reader.path);
         const message = this.#message(inner, type);
-        return (message instanceof Map ? connectTypeOfMessage(type)?.read(message) : null) ?? message;
+        return (message instanceof Map ? findConnectTextConverter(type)?.read(message) : null) ?? message;
       }
     }
   }
@@ -153,7 +153,8 @@ export class ProtoReader {
 
   #defaultOf(type: ValueType): unknown {
     if (type.kind === 'enum') return type.names.get(0) ?? 0;
-    if (type.kind === 'message') return this.#plain(type.fullName, new MembersWithDefaults(this.#defaultsOf(type)));
+    if (type.kind === 'message')
+      return this.#toJsonForm(type.fullName, new DecodedProtoMessage(this.#defaultsOf(type)));
     return scalarDefault(type.name);
   }
 
@@ -161,7 +162,7 @@ export class ProtoReader {
    * Converts a well-known message, such as a Timestamp or Struct, to its special JSON form. Other messages are returned
    * unchanged.
    */
-  #plain(name: string, fields: DecodedObject): unknown {
+  #toJsonForm(name: string, fields: DecodedObject): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
     const integerField = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => integerField('seconds') * 1_000_000_000n + integerField('nanos');
@@ -203,7 +204,7 @@ export class ProtoReader {
       const value = this.read(bytes, 0, type);
       const members =
         value instanceof Map && !hasSpecialJsonForm(type) ? (value as DecodedObject) : new Map([['value', value]]);
-      const unpacked = new MembersWithDefaults(members instanceof MembersWithDefaults ? members.defaults : new Map());
+      const unpacked = new DecodedProtoMessage(members instanceof DecodedProtoMessage ? members.defaults : new Map());
       unpacked.set('@type', url);
       for (const [name, member] of members) unpacked.set(name, member);
       return unpacked;
@@ -235,7 +236,7 @@ export function scalarOfWrapperType(fullName: string): ScalarName | null {
 function scalarDefault(name: ScalarName): unknown {
   if (name === 'string') return '';
   if (name === 'bool') return false;
-  return name === 'bytes' ? hexText(new Uint8Array()) : 0;
+  return name === 'bytes' ? formatPrefixedHex(new Uint8Array()) : 0;
 }
 
 export function wireTypeOf(type: ValueType): number {

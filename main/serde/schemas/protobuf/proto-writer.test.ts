@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
 import { parseJson } from '../../json/json-tree.ts';
 import { printDecodedValue } from '../value-json.ts';
-import { MessageTypes } from './message-types.ts';
+import { ProtoMessageTypes } from './message-types.ts';
 import { randomProtoSchemaAndValue } from './proto.test-data.ts';
 import { ProtoReader } from './proto-reader.ts';
 import { createProtoWriter } from './proto-writer.ts';
 
 const head = 'syntax = "proto3"; package a; ';
 const write = (text: string, json: string): Uint8Array => {
-  const types = new MessageTypes(text, { isMainFirst: true });
+  const types = new ProtoMessageTypes(text, { isMainFirst: true });
   return createProtoWriter(types, types.find(null))(parseJson(json));
 };
 const hexOf = (fields: string, json: string): string =>
   Buffer.from(write(`${head} message M { ${fields} }`, json)).toString('hex');
 const readBack = (text: string, json: string): string => {
-  const types = new MessageTypes(text, { isMainFirst: true });
+  const types = new ProtoMessageTypes(text, { isMainFirst: true });
   return printDecodedValue(new ProtoReader(types).read(write(text, json), 0, types.find(null)));
 };
 
@@ -116,7 +116,7 @@ test('round-trips proto2 groups between start and end tags', () => {
 });
 
 test('decodes an unknown proto2 group by field number, and rejects a group without its end tag', () => {
-  const types = new MessageTypes('message M { optional int32 n = 1; }');
+  const types = new ProtoMessageTypes('message M { optional int32 n = 1; }');
   const read = (hex: string) =>
     printDecodedValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
   expect(read('1b08051c0807')).toBe('{"unknown 3":[{"1":5}],"n":7}');
@@ -126,7 +126,7 @@ test('decodes an unknown proto2 group by field number, and rejects a group witho
 
 test('with isMainFirst, uses the first file as the main file even if a later file is unused', () => {
   const other = 'syntax = "proto3"; package b; message Unused { string s = 1; }';
-  const types = new MessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
+  const types = new ProtoMessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
     isMainFirst: true,
   });
   expect(types.find(null).fullName).toBe('a.M');
@@ -137,7 +137,7 @@ test('with isMainFirst, uses the first file as the main file even if a later fil
 
 test('omits map entry types from the message names but counts them in message indexes', () => {
   const entry = 'message MEntry { option map_entry = true; string key = 1; int32 value = 2; }';
-  const types = new MessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
+  const types = new ProtoMessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
   expect(types.names).toEqual(['a.Acct', 'a.Acct.In']);
   expect(types.ownNames).toEqual(['a.Acct', 'a.Acct.In']);
   expect(types.messageIndexesOf('a.Acct.In')).toEqual([0, 1]);

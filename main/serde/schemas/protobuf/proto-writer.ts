@@ -8,13 +8,13 @@ import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
 import { parseDuration, parseDateTime } from '../date-times.ts';
 import { formatValuePreview, PathTracker } from '../value-problem.ts';
-import { connectTypeOfMessage } from './connect-types.ts';
+import { findConnectTextConverter } from './connect-types.ts';
 import {
   scalarWireTypes,
   type EnumType,
   type MessageField,
   type MessageType,
-  type MessageTypes,
+  type ProtoMessageTypes,
   type ScalarName,
   type ValueType,
 } from './message-types.ts';
@@ -25,7 +25,10 @@ import { hasSpecialJsonForm, scalarOfWrapperType } from './proto-reader.ts';
  * Returns a function that encodes JSON as the given message type. That function throws ValueProblem if a value does not
  * match the type.
  */
-export function createProtoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
+export function createProtoWriter(
+  types: ProtoMessageTypes,
+  type: MessageType,
+): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => new ProtoWriter(types).message(type, value);
 }
 
@@ -46,10 +49,10 @@ const perSecond = 1_000_000_000n;
 const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
 class ProtoWriter {
-  readonly #types: MessageTypes;
+  readonly #types: ProtoMessageTypes;
   readonly #tracker = new PathTracker();
 
-  constructor(types: MessageTypes) {
+  constructor(types: ProtoMessageTypes) {
     this.#types = types;
   }
 
@@ -58,7 +61,7 @@ class ProtoWriter {
     const fields = wellKnown ?? value;
     if (!isObject(fields)) return this.#fail(`an object with the fields of ${type.fullName}`, value);
     const out = new ByteWriter();
-    const given = this.#given(type, fields);
+    const given = this.#matchFields(type, fields);
     for (const field of type.fields.values()) {
       const one = given.get(field);
       const write = (): void => {
@@ -81,7 +84,7 @@ class ProtoWriter {
    * Maps each member of a JSON object to the field with that name or JSON name. A null member leaves its field unset,
    * except in fields of type Value or NullValue.
    */
-  #given(
+  #matchFields(
     type: MessageType,
     value: JsonObject,
   ): ReadonlyMap<MessageField, { readonly name: string; readonly value: Json }> {
@@ -221,7 +224,7 @@ class ProtoWriter {
    * and nanos. Returns null if the value is not in such a form.
    */
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
-    const connect = connectTypeOfMessage(type);
+    const connect = findConnectTextConverter(type);
     if (connect !== null && !isObject(value)) {
       const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
       return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
@@ -297,12 +300,12 @@ function valueField(value: Json): string {
 }
 
 /**
- * Splits nanoseconds into the fields `seconds` and `nanos`. In a Timestamp (`isMoment`), nanos is never negative. In a
+ * Splits nanoseconds into the fields `seconds` and `nanos`. In a Timestamp (`isTimestamp`), nanos is never negative. In a
  * Duration, both fields have the same sign.
  */
-function secondsAndNanos(nanoseconds: bigint, isMoment = false): JsonObject {
+function secondsAndNanos(nanoseconds: bigint, isTimestamp = false): JsonObject {
   const rest = nanoseconds % perSecond;
-  const nanos = isMoment && rest < 0n ? rest + perSecond : rest;
+  const nanos = isTimestamp && rest < 0n ? rest + perSecond : rest;
   return new Map([
     ['seconds', new JsonNumber(((nanoseconds - nanos) / perSecond).toString())],
     ['nanos', new JsonNumber(nanos.toString())],

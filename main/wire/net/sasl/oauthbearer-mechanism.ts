@@ -4,7 +4,7 @@
 
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
 
-export type BearerToken = {
+export type ValidatedBearerToken = {
   readonly user: string;
   /** Wall-clock time at which the token expires. */
   readonly endsMs: number;
@@ -25,7 +25,7 @@ export class TokenRefused extends Error {
 
 export type OauthbearerOptions = {
   /** Validates a token and returns its principal and expiry. Throws TokenRefused if the token is invalid. */
-  readonly validate: (token: string) => BearerToken;
+  readonly validate: (token: string) => ValidatedBearerToken;
   readonly sessionMsMax: number;
   readonly log: (text: string) => void;
 };

@@ -62,7 +62,7 @@ const clientFinal = new RegExp(
  * The state of a SCRAM exchange after the server has sent its challenge. It holds everything needed to check the
  * client's proof.
  */
-type Challenged = {
+type ChallengeState = {
   readonly user: string;
   /** Expiry time of the delegation token, or null for a password login. */
   readonly tokenEndsMs: number | null;
@@ -74,7 +74,7 @@ type Challenged = {
 
 class ScramExchange implements SaslExchange {
   readonly #options: ScramMechanismOptions;
-  #challenged: Challenged | null = null;
+  #challenged: ChallengeState | null = null;
 
   constructor(options: ScramMechanismOptions) {
     this.#options = options;
@@ -87,7 +87,7 @@ class ScramExchange implements SaslExchange {
     return { token: Buffer.from(this.#challenged.serverFirst), user: null };
   }
 
-  #challenge(message: string): Challenged {
+  #challenge(message: string): ChallengeState {
     const { mechanism, credentialOf, tokenOf, nonce } = this.#options;
     const first = clientFirst.exec(message)?.groups;
     if (first === undefined) throw failure('Invalid SCRAM client first message format');
@@ -119,7 +119,7 @@ class ScramExchange implements SaslExchange {
     };
   }
 
-  #finish(message: string, challenged: Challenged): SaslStep {
+  #finish(message: string, challenged: ChallengeState): SaslStep {
     const { user, tokenEndsMs, credential, nonce, clientFirstBare, serverFirst } = challenged;
     const { mechanism } = this.#options;
     const final = clientFinal.exec(message)?.groups;

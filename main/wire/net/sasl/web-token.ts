@@ -2,7 +2,7 @@
 // development. Signed tokens (KIP-768) are verified with the issuer's keys. The caller supplies the time and the keys.
 
 import { constants, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
-import { TokenRefused, type BearerToken } from './oauthbearer-mechanism.ts';
+import { TokenRefused, type ValidatedBearerToken } from './oauthbearer-mechanism.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
 
@@ -14,7 +14,7 @@ export type UnsecuredTokenRules = {
 };
 
 /** Validates an unsigned token and returns its principal and expiry. Throws TokenRefused. */
-export function readUnsecuredToken(token: string, rules: UnsecuredTokenRules, nowMs: number): BearerToken {
+export function readUnsecuredToken(token: string, rules: UnsecuredTokenRules, nowMs: number): ValidatedBearerToken {
   const [header, claims, signature] = partsOf(token);
   if (header['alg'] !== 'none') throw new TokenRefused("Unsecured JWS must have 'none' for an algorithm");
   if (signature !== '') throw new TokenRefused('Unsecured JWS must not contain a digital signature');
@@ -72,7 +72,7 @@ export function readSignedToken(
   keys: readonly JwksKey[],
   rules: SignedTokenRules,
   nowMs: number,
-): BearerToken {
+): ValidatedBearerToken {
   const [header, claims, signature] = partsOf(token);
   checkSignature(header, token.slice(0, token.lastIndexOf('.')), Buffer.from(signature, 'base64url'), keys);
   const { subjectClaim, audiences, issuer, clockSkewMs } = rules;

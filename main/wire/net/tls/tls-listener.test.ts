@@ -94,7 +94,7 @@ async function open(server: RpcServer, options: ConnectionOptions = {}): Promise
 }
 
 /** Sends one request. Rejects with the client-side error if it is not served. */
-async function ask(server: RpcServer, options: ConnectionOptions = {}): Promise<Buffer> {
+async function sendHeartbeat(server: RpcServer, options: ConnectionOptions = {}): Promise<Buffer> {
   const socket = await open(server, options);
   return new Promise((resolve, reject) => {
     socket.once('data', resolve);
@@ -112,7 +112,7 @@ const asClient = ({ certificate, privateKey }: { certificate: string; privateKey
 describe('TLS listener', () => {
   it('treats a client without a certificate as anonymous', async () => {
     const { server, principals } = await start();
-    expect((await ask(server)).length).toBeGreaterThan(4);
+    expect((await sendHeartbeat(server)).length).toBeGreaterThan(4);
     expect(principals).toEqual(['User:ANONYMOUS']);
   });
 
@@ -124,7 +124,7 @@ describe('TLS listener', () => {
     ['none', 'DEFAULT', 'User:ANONYMOUS'],
   ] as const)('with client auth %s and rules %s, maps a certificate to %s', async (clientAuth, rules, principal) => {
     const { server, principals } = await start({ clientAuth }, rules);
-    await ask(server, asClient((await getTestCertificates()).client));
+    await sendHeartbeat(server, asClient((await getTestCertificates()).client));
     expect(principals).toEqual([principal]);
   });
 
@@ -147,10 +147,10 @@ describe('TLS listener', () => {
 
   it('serves a client without a certificate if client auth is requested, and rejects it if client auth is required', async () => {
     const requested = await start({ clientAuth: 'requested' });
-    await ask(requested.server);
+    await sendHeartbeat(requested.server);
     expect(requested.principals).toEqual(['User:ANONYMOUS']);
     const required = await start({ clientAuth: 'required' });
-    await expect(ask(required.server)).rejects.toThrow(/alert certificate required/);
+    await expect(sendHeartbeat(required.server)).rejects.toThrow(/alert certificate required/);
     expect(await required.problem()).toBe('TLS handshake failed: peer did not return a certificate');
     expect(required.principals).toEqual([]);
   });
@@ -159,7 +159,7 @@ describe('TLS listener', () => {
     'rejects a certificate from an untrusted authority when client auth is %s',
     async (clientAuth) => {
       const { server, principals, problem } = await start({ clientAuth });
-      await expect(ask(server, asClient((await getTestCertificates()).stranger))).rejects.toThrow();
+      await expect(sendHeartbeat(server, asClient((await getTestCertificates()).stranger))).rejects.toThrow();
       expect(await problem()).toMatch(/the client's certificate is not trusted: /);
       expect(principals).toEqual([]);
       expect(server.counters.authenticationsFailed).toBe(1);
@@ -168,7 +168,7 @@ describe('TLS listener', () => {
 
   it('closes the connection when no mapping rule matches the certificate', async () => {
     const { server, principals, problem } = await start({ clientAuth: 'required' }, 'RULE:^CN=bob$/bob/');
-    await expect(ask(server, asClient((await getTestCertificates()).client))).rejects.toThrow();
+    await expect(sendHeartbeat(server, asClient((await getTestCertificates()).client))).rejects.toThrow();
     expect(await problem()).toBe('No rules apply to CN=alice,OU=Ops,O=Acme, rules RULE:^CN=bob$/bob/');
     expect(principals).toEqual([]);
   });
@@ -176,12 +176,14 @@ describe('TLS listener', () => {
   it("a client that trusts a different authority rejects the server's certificate", async () => {
     const { server } = await start();
     const { stranger } = await getTestCertificates();
-    await expect(ask(server, { ca: stranger.certificate })).rejects.toThrow(/unable to verify the first certificate/);
+    await expect(sendHeartbeat(server, { ca: stranger.certificate })).rejects.toThrow(
+      /unable to verify the first certificate/,
+    );
   });
 
   it('rejects a client that supports none of the enabled TLS versions', async () => {
     const { server, problem } = await start({ oldestVersion: 'TLSv1.3' });
-    await expect(ask(server, { maxVersion: 'TLSv1.2' })).rejects.toThrow(/protocol version/);
+    await expect(sendHeartbeat(server, { maxVersion: 'TLSv1.2' })).rejects.toThrow(/protocol version/);
     expect(await problem()).toBe('TLS handshake failed: unsupported protocol');
   });
 
@@ -202,14 +204,14 @@ describe('incomplete TLS handshakes', () => {
     await plain.untilClosed();
     expect(await problem()).toMatch(/^TLS handshake failed: (wrong version number|http request)$/);
     expect(server.counters.authenticationsFailed).toBe(1);
-    await ask(server);
+    await sendHeartbeat(server);
   });
 
   it('reports no problem when a client connects and disconnects without sending data', async () => {
     const { server, problems } = await start();
     const socket = connectPlain({ host: '127.0.0.1', port: server.port }, () => socket.end());
     await new Promise((resolve) => socket.once('close', resolve));
-    await ask(server);
+    await sendHeartbeat(server);
     expect(problems).toEqual([]);
   });
 
@@ -217,7 +219,7 @@ describe('incomplete TLS handshakes', () => {
     const { server, problem } = await start();
     const silent = await Promise.all(Array.from({ length: 256 }, () => connectRawTcpClient(server.port)));
     sockets.push(...silent.map(({ socket }) => socket));
-    await ask(server);
+    await sendHeartbeat(server);
     expect(await problem()).toMatch(/too many concurrent handshakes/);
     await Promise.race(silent.map((client) => client.untilClosed()));
   });
@@ -226,7 +228,7 @@ describe('incomplete TLS handshakes', () => {
     const { server } = await start({}, 'DEFAULT', { connectionsPerAddressMax: 1 });
     const silent = await connectRawTcpClient(server.port);
     sockets.push(silent.socket);
-    await expect(ask(server)).rejects.toThrow();
+    await expect(sendHeartbeat(server)).rejects.toThrow();
     expect(server.counters.connectionsRefused).toBe(1);
   });
 });

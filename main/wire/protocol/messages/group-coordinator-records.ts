@@ -13,7 +13,7 @@ import {
   uuid,
   type DecodedOf,
 } from '../schema.ts';
-import { CoordinatorRecordFamily } from '../coordinator-record-frame.ts';
+import { CoordinatorRecordCodec } from '../coordinator-record-frame.ts';
 import {
   shareGroupMemberMetadataKey,
   shareGroupMemberMetadataValue,
@@ -497,7 +497,7 @@ export type GroupCoordinatorRecord =
     };
 
 /** The key and value schemas of each record type, ordered by type number. */
-export const groupCoordinatorRecords = new CoordinatorRecordFamily<GroupCoordinatorRecord>([
+export const groupCoordinatorRecords = new CoordinatorRecordCodec<GroupCoordinatorRecord>([
   { name: 'LegacyOffsetCommit', key: legacyOffsetCommitKey, value: legacyOffsetCommitValue },
   { name: 'OffsetCommit', key: offsetCommitKey, value: offsetCommitValue },
   { name: 'GroupMetadata', key: groupMetadataKey, value: groupMetadataValue },

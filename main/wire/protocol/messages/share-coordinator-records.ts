@@ -1,7 +1,7 @@
 // The keys and values of `__share_group_state`. See coordinator-record-frame.ts for their framing.
 
 import { array, int16, int32, int64, int8, record, string, uuid, type DecodedOf } from '../schema.ts';
-import { CoordinatorRecordFamily } from '../coordinator-record-frame.ts';
+import { CoordinatorRecordCodec } from '../coordinator-record-frame.ts';
 
 export const shareSnapshotKey = record({
   name: 'ShareSnapshotKey',
@@ -88,7 +88,7 @@ export type ShareCoordinatorRecord =
     };
 
 /** The key and value schemas of each record type, ordered by type number. */
-export const shareCoordinatorRecords = new CoordinatorRecordFamily<ShareCoordinatorRecord>([
+export const shareCoordinatorRecords = new CoordinatorRecordCodec<ShareCoordinatorRecord>([
   { name: 'ShareSnapshot', key: shareSnapshotKey, value: shareSnapshotValue },
   { name: 'ShareUpdate', key: shareUpdateKey, value: shareUpdateValue },
 ]);

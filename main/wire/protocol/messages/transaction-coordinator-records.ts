@@ -1,7 +1,7 @@
 // The key and value of `__transaction_state`. See coordinator-record-frame.ts for their framing.
 
 import { array, int16, int32, int64, int8, record, string, type DecodedOf } from '../schema.ts';
-import { CoordinatorRecordFamily } from '../coordinator-record-frame.ts';
+import { CoordinatorRecordCodec } from '../coordinator-record-frame.ts';
 
 export const transactionLogKey = record({
   name: 'TransactionLogKey',
@@ -50,6 +50,6 @@ export type TransactionCoordinatorRecord = {
   readonly value: TransactionLogValue | null;
 };
 
-export const transactionCoordinatorRecords = new CoordinatorRecordFamily<TransactionCoordinatorRecord>([
+export const transactionCoordinatorRecords = new CoordinatorRecordCodec<TransactionCoordinatorRecord>([
   { name: 'TransactionLog', key: transactionLogKey, value: transactionLogValue },
 ]);

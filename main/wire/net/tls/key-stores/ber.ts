@@ -6,7 +6,7 @@ import { DerError, parseDerElements, type DerElement } from '../der.ts';
 
 const constructed = 0x20;
 const octets = 0x04;
-const openLength = 0x80;
+const indefiniteLength = 0x80;
 /** The nesting limit. Real key stores are nested about a dozen levels deep. */
 const depthMax = 50;
 
@@ -39,7 +39,7 @@ function elements(ber: Buffer, start: number, end: number | null, depth: number)
 
 function element(ber: Buffer, at: number, depth: number): Read {
   const tag = ber.readUInt8(at);
-  if (ber[at + 1] !== openLength) {
+  if (ber[at + 1] !== indefiniteLength) {
     const [first] = parseDerElements(ber.subarray(at), 1);
     if (first === undefined) throw new DerError('an element is missing');
     const end = at + first.whole.length;
@@ -53,8 +53,8 @@ function element(ber: Buffer, at: number, depth: number): Read {
 function encoded(tag: number, content: Buffer): Buffer {
   if (tag === (octets | constructed)) return encoded(octets, readOctetString({ tag, content }));
   const { length } = content;
-  if (length < openLength) return Buffer.concat([Buffer.of(tag, length), content]);
-  const header = Buffer.of(tag, openLength | 4, 0, 0, 0, 0);
+  if (length < indefiniteLength) return Buffer.concat([Buffer.of(tag, length), content]);
+  const header = Buffer.of(tag, indefiniteLength | 4, 0, 0, 0, 0);
   header.writeUInt32BE(length, 2);
   return Buffer.concat([header, content]);
 }

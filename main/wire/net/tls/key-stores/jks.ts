@@ -11,7 +11,7 @@ const magic = 0xfeed_feed;
 const keyTag = 1;
 const trustedTag = 2;
 /** From this format version on, each certificate is preceded by its type. */
-const typedFrom = 2;
+const certificateTypeVersionMin = 2;
 const digestBytes = 20;
 /** A constant that the JKS format includes in its integrity digest. */
 const digestSalt = 'Mighty Aphrodite';
@@ -51,7 +51,7 @@ export function openJks(store: Buffer, password: string | null): KeyStore {
 }
 
 function certificate(reader: WireReader, version: number): Buffer {
-  if (version >= typedFrom) reader.take(reader.uint16());
+  if (version >= certificateTypeVersionMin) reader.take(reader.uint16());
   return bytes(reader);
 }
 

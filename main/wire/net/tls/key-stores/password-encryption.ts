@@ -114,25 +114,26 @@ export function derivePkcs12Key(
   { salt, iterations, keyBytes }: KeySource,
 ): Buffer {
   const secret = Buffer.from(`${password}\0`, 'utf16le').swap16();
-  const mixed = Buffer.concat([filled(salt, blockBytes), filled(secret, blockBytes)]);
+  const mixed = Buffer.concat([repeatToBlockSize(salt, blockBytes), repeatToBlockSize(secret, blockBytes)]);
   const parts: Buffer[] = [];
   for (let made = 0; made < keyBytes; made += bytes) {
     let digest = hash(name, Buffer.concat([Buffer.alloc(blockBytes, purposes[purpose]), mixed]), 'buffer');
     for (let round = 1; round < iterations; round++) digest = hash(name, digest, 'buffer');
     parts.push(digest);
-    const addend = filled(digest, blockBytes).subarray(0, blockBytes);
-    for (let at = 0; at < mixed.length; at += blockBytes) addOneMore(mixed.subarray(at, at + blockBytes), addend);
+    const addend = repeatToBlockSize(digest, blockBytes).subarray(0, blockBytes);
+    for (let at = 0; at < mixed.length; at += blockBytes)
+      addWithInitialCarry(mixed.subarray(at, at + blockBytes), addend);
   }
   return Buffer.concat(parts).subarray(0, keyBytes);
 }
 
 /** Repeats `bytes` up to a whole number of blocks. */
-function filled(bytes: Buffer, blockBytes: number): Buffer {
+function repeatToBlockSize(bytes: Buffer, blockBytes: number): Buffer {
   return Buffer.alloc(Math.ceil(bytes.length / blockBytes) * blockBytes, bytes);
 }
 
 /** Adds `addend` + 1 to `block` in place. Both buffers are big-endian integers. */
-function addOneMore(block: Buffer, addend: Buffer): void {
+function addWithInitialCarry(block: Buffer, addend: Buffer): void {
   let carry = 1;
   for (let at = block.length - 1; at >= 0; at--) {
     carry += (block[at] ?? 0) + (addend[at] ?? 0);

@@ -32,13 +32,13 @@ type Certificate = { readonly der: Buffer; readonly attributes: Bag['attributes'
 export function openPkcs12(store: Buffer, password: string | null): KeyStore {
   const [whole] = parseDerElements(berToDer(store));
   const [, content, mac] = parseDerElements(whole?.content);
-  const safes = typed(content).value.content;
+  const safes = parseTypedValue(content).value.content;
   if (password !== null && mac !== undefined) checkMac(mac, safes, password);
   const [list] = parseDerElements(berToDer(safes));
   const bags = parseDerElements(list?.content).flatMap((each) => bagsOf(each, password));
   const certificates = bags
     .filter(({ type }) => type === certificateBag)
-    .map(({ value, attributes }): Certificate => ({ der: typed(value).value.content, attributes }));
+    .map(({ value, attributes }): Certificate => ({ der: parseTypedValue(value).value.content, attributes }));
   const keys = bags.filter(({ type }) => type === keyBag || type === encryptedKeyBag);
   return {
     keys: keys.map((key) => ({
@@ -53,7 +53,11 @@ export function openPkcs12(store: Buffer, password: string | null): KeyStore {
  * Parses a SEQUENCE that starts with a type (an object identifier) and a value. ContentInfo, SafeBag and CertBag all
  * have this structure.
  */
-function typed(element: DerElement | undefined): { type: string; value: DerElement; more: DerElement | undefined } {
+function parseTypedValue(element: DerElement | undefined): {
+  type: string;
+  value: DerElement;
+  more: DerElement | undefined;
+} {
   const [type, wrapping, more] = parseDerElements(element?.content);
   const [value] = parseDerElements(wrapping?.content);
   if (type === undefined || value === undefined) throw new KeyStoreError('Invalid keystore format: an empty element');
@@ -61,7 +65,7 @@ function typed(element: DerElement | undefined): { type: string; value: DerEleme
 }
 
 function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
-  const { type, value } = typed(contentInfo);
+  const { type, value } = parseTypedValue(contentInfo);
   let content: Buffer;
   if (type === plainData) ({ content } = value);
   else if (type !== encryptedData) throw new KeyStoreError('public key protected PKCS12 not supported');
@@ -73,7 +77,7 @@ function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
   }
   const [list] = parseDerElements(berToDer(content));
   return parseDerElements(list?.content).map((bag) => {
-    const { type: bagType, value: bagValue, more } = typed(bag);
+    const { type: bagType, value: bagValue, more } = parseTypedValue(bag);
     return { type: bagType, value: bagValue, attributes: attributesOf(more) };
   });
 }
