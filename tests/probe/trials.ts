@@ -72,9 +72,7 @@ export async function runProbe(
   const isBroken = verdict === 'broken';
   const problems = [
     findWrongVerdict(service.truth, verdict),
-    isBroken && !report.moments.some(({ outcome }) => outcome === 'broken')
-      ? 'called broken without a broken moment'
-      : null,
+    isBroken && causes.length === 0 ? 'called broken without a finding' : null,
     survivors === 0 ? null : `${survivors} processes survived the probe`,
     isBroken && service.cause !== undefined && !causes.includes(service.cause)
       ? `the cause ${service.cause} was not found`
