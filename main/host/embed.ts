@@ -180,7 +180,7 @@ export type ProbeOptions = {
   /** Templates for the input records' headers, by header name. */
   readonly headers?: Readonly<Record<string, string>>;
   /** The form of the record ids. Defaults to `text`, which is `record-` followed by digits. */
-  readonly ids?: 'text' | 'uuid' | 'integer';
+  readonly ids?: 'text' | 'uuid' | 'integer' | 'sequential';
   /** The path of an Avro, Protobuf or JSON Schema file with which the input records are encoded. */
   readonly schema?: string;
   /** The Protobuf message type in `schema`. Defaults to the first one. */

@@ -21,7 +21,8 @@ const partitionsDefault = 2;
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);
   const own = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
-  return given ?? Math.min(partitionsDefault, ...own.flatMap(({ partitions }) => partitions ?? []));
+  const counts = own.flatMap(({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? []);
+  return given ?? Math.min(partitionsDefault, ...counts);
 }
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
