@@ -15,7 +15,9 @@ type Config = { readonly name: string; readonly value: string | null };
 export function parseRetentionConfigs(configs: readonly Config[]): RetentionConfigs {
   const value = (name: string): string => configs.find((config) => config.name === name)?.value ?? '';
   const number = (name: string): number => (value(name) === '' ? -1 : Number(value(name)));
-  const policies = value('cleanup.policy').split(',');
+  const policies = value('cleanup.policy')
+    .split(',')
+    .map((policy) => policy.trim());
   return {
     deletes: policies.includes('delete'),
     compacts: policies.includes('compact'),

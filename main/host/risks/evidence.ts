@@ -123,9 +123,7 @@ export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs
   if (effectiveSettings?.['cleanup.policy'] === undefined) return null;
   const retention =
     retentions.get(effectiveSettings) ??
-    parseRetentionConfigs(
-      Object.entries(effectiveSettings).map(([name, value]) => ({ name, value: value.replaceAll(' ', '') })),
-    );
+    parseRetentionConfigs(Object.entries(effectiveSettings).map(([name, value]) => ({ name, value })));
   retentions.set(effectiveSettings, retention);
   return retention;
 }
