@@ -92,3 +92,15 @@ test('a cluster stopped while opening stays stopped and can be started again', a
   await Promise.resolve();
   expect(workspace.state).toBe('running');
 });
+
+test('close waits for a stop that is already in progress', async () => {
+  const { workspace, cluster } = host();
+  let finishStop = (): void => undefined;
+  const stop = () => new Promise<void>((resolve) => (finishStop = resolve));
+  await workspace.start(() => Promise.resolve({ ...cluster('it'), stop }));
+  const stopping = workspace.stop();
+  const stateAfterClose = workspace.close().then(() => workspace.state);
+  setImmediate(finishStop);
+  await stopping;
+  expect(await stateAfterClose).toBe('stopped');
+});

@@ -28,6 +28,7 @@ export class HostedWorkspace {
   /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
   #opening: symbol | null = null;
   #lastStart: Promise<unknown> = Promise.resolve();
+  #lastStop: Promise<void> = Promise.resolve();
 
   constructor(options: HostedWorkspaceOptions) {
     this.#options = options;
@@ -118,16 +119,23 @@ export class HostedWorkspace {
     }
   }
 
+  /** Stops the cluster. If it is already stopping, waits for that stop. */
   async stop(): Promise<void> {
-    if (this.#cluster === null || this.#state === 'stopping') {
+    if (this.#state === 'stopping') return this.#lastStop;
+    if (this.#cluster === null) {
       // Clearing `#opening` makes a cluster that is still being opened stop as soon as it has opened.
       this.#opening = null;
       if (this.#state === 'failed' || this.#state === 'starting') this.#setState('stopped');
       return;
     }
+    this.#lastStop = this.#stopCluster(this.#cluster);
+    return this.#lastStop;
+  }
+
+  async #stopCluster(cluster: HostedCluster): Promise<void> {
     this.#setState('stopping');
     try {
-      await this.#cluster.stop();
+      await cluster.stop();
     } finally {
       this.#cluster = null;
       this.#isDrilling = false;
