@@ -142,3 +142,17 @@ test('returns schemas for decoding even if Confluent’s registry would reject t
     [2, edition],
   ]);
 });
+
+test('rejects a schema whose references form a cycle', async () => {
+  const referringTo = (subject: string) =>
+    [200, { id: 1, version: 1, schema: avro(id), references: [{ name: subject, subject, version: 1 }] }] as const;
+  const handlers = await startMockRegistry(
+    {
+      'GET /subjects/a/versions/latest': referringTo('b'),
+      'GET /subjects/a/versions/1': referringTo('b'),
+      'GET /subjects/b/versions/1': referringTo('a'),
+    },
+    [404, {}],
+  );
+  await expect(handlers['schemas.forWriting']({ subject: 'a' })).rejects.toThrow('form a cycle');
+});

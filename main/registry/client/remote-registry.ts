@@ -432,17 +432,23 @@ export class RemoteRegistry {
     return parseSchema(schema.kind, schema.text, { references: [...references.values()], isNew: false });
   }
 
-  /** Collects references depth-first, so that each comes after its own dependencies. */
+  /**
+   * Collects references depth-first, so that each comes after its own dependencies. `ancestors` lists the versions
+   * through which `parent` was reached. Throws InvalidSchema if the references form a cycle.
+   */
   async #collect(
     parent: string,
     references: RemoteSchema['references'],
     found: Map<string, ResolvedReference>,
+    ancestors: readonly string[] = [],
   ): Promise<void> {
     for (const { name, subject, version } of references) {
       if (found.has(name)) continue;
       const full = resolveReferencedSubject(parent, subject);
+      const referred = `version ${version} of "${full}"`;
+      if (ancestors.includes(referred)) throw new InvalidSchema(`the references of ${referred} form a cycle`);
       const schema = await this.#version(full, version);
-      await this.#collect(full, schema.references, found);
+      await this.#collect(full, schema.references, found, [...ancestors, referred]);
       found.set(name, { name, schema: schema.text });
     }
   }

@@ -84,8 +84,8 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForReading[] => forReading(id)),
     'schemas.byGuids': ({ guids }) =>
       guids.flatMap((guid) =>
-        state
-          .withGuid('.', guid)
+        registry
+          .findByGuid(guid)
           .slice(0, 1)
           .map((version) => ({ ...readingView(version), guid })),
       ),

@@ -66,12 +66,24 @@ export class SchemaReader {
     );
   }
 
-  /** Collects references depth-first, so that each comes after its own dependencies. */
-  #collect(subject: string, references: readonly SchemaReference[], found: Map<string, ResolvedReference>): void {
+  /**
+   * Collects references depth-first, so that each comes after its own dependencies. `ancestors` lists the versions
+   * through which `subject` was reached. It detects cycles, which imported schemas can contain.
+   */
+  #collect(
+    subject: string,
+    references: readonly SchemaReference[],
+    found: Map<string, ResolvedReference>,
+    ancestors: readonly SchemaVersion[] = [],
+  ): void {
     for (const reference of references) {
       if (found.has(reference.name)) continue;
       const referred = this.#referred(subject, reference);
-      this.#collect(referred.subject, referred.references, found);
+      if (ancestors.includes(referred)) {
+        const message = `the references of version ${referred.version} of "${referred.subject}" form a cycle`;
+        throw new RegistryError('invalidSchema', message);
+      }
+      this.#collect(referred.subject, referred.references, found, [...ancestors, referred]);
       found.set(reference.name, { name: reference.name, schema: referred.schema });
     }
   }
