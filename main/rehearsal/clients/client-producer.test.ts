@@ -174,3 +174,13 @@ it('send returns false while buffer.memory is full, and room() resolves when spa
   await world.settle(producer.close());
   expect(send('z')).toBe(false);
 });
+
+it('close reports that a record may be written if its request is in flight', async () => {
+  const { world, producer, log, outcomes, send } = await start({ lingerMs: 0 });
+  send('connects');
+  await world.settle(producer.flush());
+  send('in flight');
+  await world.runUntil(() => log.length === 2, 1000);
+  await world.settle(producer.close(0));
+  expect(outcomes[1]).toMatchObject({ type: 'failed', mayBeWritten: true });
+});

@@ -371,3 +371,8 @@ it("parseRecordName parses the name that formatRecordName puts in a record's val
   });
   expect(parseRecordName('something else')).toBeNull();
 });
+
+it('allows a later leader to acknowledge an idempotent retry before the first leader’s other acknowledgements arrive', () => {
+  const events = [sent(0), sent(0, 'plain'), acknowledged(0, 0, 'safe', 2), acknowledged(0, 1, 'plain', 1)];
+  expect(rules(history(events, log(stored(0, 0), stored(1, 0, 'plain'))))).toEqual([]);
+});

@@ -218,7 +218,7 @@ class HistoryCheck {
 
   /**
    * Checks that all records of one leader epoch were acknowledged by the same broker. Records of idempotent producers
-   * are not reported, because a later leader may acknowledge a retry of a record that an earlier leader wrote.
+   * are ignored, because a later leader may acknowledge a retry of a record that an earlier leader wrote.
    */
   #checkLeaders(log: FinalLog, acknowledged: readonly HistoryEventOfType<'acknowledged'>[]): void {
     const epochs = new Map(log.records.map((record) => [record.offset, record]));
@@ -227,10 +227,10 @@ class HistoryCheck {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
       // Skip records whose leader epoch or acknowledging broker is unknown.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
-      if (nameOf(record) !== nameOf(event)) continue;
+      if (nameOf(record) !== nameOf(event) || this.#producers.get(event.producer)?.isIdempotent === true) continue;
       const known = leaders.get(record.leaderEpoch);
       if (known === undefined) leaders.set(record.leaderEpoch, event.leader);
-      else if (known !== event.leader && this.#producers.get(event.producer)?.isIdempotent !== true) {
+      else if (known !== event.leader) {
         const what = `brokers ${known} and ${event.leader} both acknowledged in leader epoch ${record.leaderEpoch}`;
         this.#violation('two-leaders-in-one-epoch', log, what);
       }

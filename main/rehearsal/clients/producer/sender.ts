@@ -116,6 +116,8 @@ export class Sender {
     this.#isClosed = true;
     this.#timer?.cancel();
     for (const queue of this.#accumulator.queues()) {
+      // A batch that holds a sequence number but is not queued is in flight, so the broker may have appended it.
+      for (const batch of queue.unanswered) if (!queue.waiting.includes(batch)) batch.mayBeWritten = true;
       for (const batch of new Set([...queue.waiting, ...queue.unanswered])) {
         this.#giveUp(queue, batch, ErrorCode.REQUEST_TIMED_OUT, 'the producer was closed');
       }
