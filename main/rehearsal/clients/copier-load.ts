@@ -28,6 +28,7 @@ export class CopierLoad {
   #number = 0;
   #copied = 0;
   #fenced = 0;
+  #isStopped = false;
   /**
    * The `partition offset` of every input record that has been processed, to detect records that are processed twice.
    */
@@ -81,6 +82,17 @@ export class CopierLoad {
     return name;
   }
 
+  /**
+   * Replaces the running processes with a new one. In exactly-once mode, the new process fences the old ones. In the
+   * other modes nothing would, so they are stopped first. A frozen process stays frozen.
+   */
+  async restart(): Promise<void> {
+    if (this.plan.mode !== 'exactly-once') {
+      await Promise.all(this.#processes.filter((each) => !each.isFrozen).map((each) => each.stop()));
+    }
+    if (!this.#isStopped) this.startProcess();
+  }
+
   /** The newest process that is neither ended nor frozen, or null. */
   get working(): Copier | null {
     return this.#processes.findLast((each) => !each.isEnded && !each.isFrozen) ?? null;
@@ -102,6 +114,7 @@ export class CopierLoad {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true;
     await Promise.all(this.#processes.map((process) => process.stop()));
   }
 

@@ -44,6 +44,8 @@ export type CopierOptions = {
 const requestTimeoutMs = 3000;
 const retryMs = 50;
 const idleMs = 20;
+/** How long a failing request is still retried after `stop`, so that a run always ends. */
+const stopRetryMs = 5000;
 const partitionMaxBytes = 65_536;
 
 /** Thrown when another process has taken over the transactional id, so that this one can no longer write. */
@@ -70,6 +72,7 @@ export class Copier {
   readonly #positions = new Map<number, number>();
   readonly #transactions: TransactionalProducer;
   #state: 'running' | 'stopping' | 'ended' = 'running';
+  #retryUntilMs = Infinity;
   #isCrashRequested = false;
   #isFreezeRequested = false;
   #thaw: (() => void) | null = null;
@@ -142,9 +145,12 @@ export class Copier {
     this.#thaw?.();
   }
 
-  /** Stops after the current cycle. */
+  /** Stops after the current cycle, or abandons the cycle if its requests keep failing. */
   async stop(): Promise<void> {
-    if (this.#state === 'running') this.#state = 'stopping';
+    if (this.#state === 'running') {
+      this.#state = 'stopping';
+      this.#retryUntilMs = this.#options.runtime.clock.monotonicMs() + stopRetryMs;
+    }
     this.thaw();
     await this.#done;
   }
@@ -350,10 +356,11 @@ export class Copier {
 
   /**
    * Repeats `attempt` until it succeeds, and throws Fenced if the process is fenced. In at-most-once mode, only
-   * retriable error codes are retried, and any other failure is thrown.
+   * retriable error codes are retried, and any other failure is thrown. Throws Ended if the process is stopping
+   * and has run out of time.
    */
   async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
-    while (this.#state !== 'ended') {
+    while (this.#options.runtime.clock.monotonicMs() < this.#retryUntilMs) {
       let failure: string;
       try {
         const code = (await attempt()) ?? ErrorCode.UNKNOWN_SERVER_ERROR;

@@ -161,9 +161,8 @@ export class DrillClients {
     for (const group of this.groups.values()) group.countFromNow();
   }
 
-  /** Restarts a client. For a copier, this starts a new process without stopping the old one. */
   async restart(name: string): Promise<void> {
-    if (this.copiers.has(name)) this.startCopier(name);
+    await this.copiers.get(name)?.restart();
     await this.programs.get(name)?.restart();
     await this.producers.get(name)?.restart();
     await this.groups.get(name)?.restart();

@@ -168,9 +168,11 @@ export class ConsumerPollLoop {
       leaderEpoch: null,
     };
     if (plan.worksInBackground) {
+      const offsets = names.map((each) => each.offset);
+      // A poison record fails on the poll thread, like a deserialization error, before the position moves past it.
+      if (!(await this.#handlePoisonRecord(partition, offsets, records)) || !isStillAssigned()) return;
       assignment.moveTo(partition, nextOffset);
       history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });
-      const offsets = names.map((each) => each.offset);
       this.#background = this.#background.then(() =>
         this.#processInBackground(partition, offsets, nextOffset, highWatermark),
       );

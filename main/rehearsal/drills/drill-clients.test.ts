@@ -1,0 +1,71 @@
+// Tests a drill's copiers and consumer groups against one simulated broker.
+
+import { expect, test } from 'vitest';
+import { singleBrokerSettings } from '../../../tests/fuzz/answers/single-broker.ts';
+import { clientPortOf } from '../../../tests/simulation/ports.ts';
+import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { planDrill } from './plan-drill.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
+import { DrillClients } from './drill-clients.ts';
+
+const plan = planDrill(
+  `name: loads
+title: Loads
+teaches: Nothing.
+story: Nothing happens.
+topics: { orders: { partitions: 1 }, copies: { partitions: 1 } }
+producers: { shop: { topic: orders, rate: 20, preset: kafka-defaults } }
+groups: { mailer: { topic: orders, members: 1, background: true } }
+copiers: { ledger: { from: orders, to: copies, mode: at-least-once } }
+steps:
+  - poison: mailer
+`,
+  'loads.yaml',
+);
+
+/** Starts a broker that has only the given topics, and the drill's producer. */
+async function start(topicNames: readonly string[]) {
+  const cluster = new SimulatedCluster(1, 1, singleBrokerSettings);
+  await cluster.startAll();
+  const topics = topicNames.map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  const { world } = cluster;
+  const environment: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'prefix'> = {
+    runtime: world.runtimeFor(50),
+    bootstrap: [{ host: 'node-1', port: clientPortOf(1) }],
+    prefix: '',
+  };
+  const clients = new DrillClients(plan, environment as DrillEnvironment, 1, 0);
+  await world.settle(clients.startProducer('shop'));
+  return { world, clients };
+}
+
+test('a copier stops although it cannot write to its output topic', async () => {
+  const { world, clients } = await start(['orders']);
+  clients.startCopier('ledger');
+  await world.runUntil(() => clients.marks.some(({ text }) => text.startsWith('Produce: ')), 20_000);
+  clients.stopSending();
+  await world.settle(clients.stopCopiers(), 10_000);
+  expect(clients.copiers.get('ledger')?.working).toBeNull();
+});
+
+test('restarting an at-least-once copier does not process records twice', async () => {
+  const { world, clients } = await start(['orders', 'copies']);
+  clients.startCopier('ledger');
+  const copied = () => clients.copiers.get('ledger')?.copied ?? 0;
+  await world.runUntil(() => copied() >= 5, 20_000);
+  await world.settle(clients.restart('ledger'));
+  const before = copied();
+  await world.runUntil(() => copied() >= before + 20, 20_000);
+  expect(clients.copiers.get('ledger')?.workedAgain).toBe(0);
+});
+
+test('a poison record crashes a consumer that processes records in the background', async () => {
+  const { world, clients } = await start(['orders']);
+  clients.startGroup('mailer');
+  const group = clients.groups.get('mailer');
+  group?.poison();
+  await world.runUntil(() => group !== undefined && group.crashes + group.consumed > 0, 20_000);
+  expect({ crashes: group?.crashes, consumed: group?.consumed }).toEqual({ crashes: 1, consumed: 0 });
+});
