@@ -1,10 +1,8 @@
 // The table of fault kinds. Validation schemas, command-line options, help, drill steps, limits, descriptions and the
 // table in docs/FAULTS.md are all derived from it. Pure.
 
-import type { ErrorFault, Fault, FaultDirection, FaultKind, FaultPeer } from './faults.ts';
+import type { ErrorFault, Fault, FaultDirection, FaultKind, FaultOf, FaultPeer, FaultTarget } from './faults.ts';
 
-type FaultTarget = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
-type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;
 type FaultParameters<F extends Fault> = Omit<F, 'kind' | keyof FaultTarget>;
 
 type ParameterBase<T> = {

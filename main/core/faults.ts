@@ -8,7 +8,7 @@ export type FaultPeer = number | 'brokers' | 'clients' | 'everyone';
 /** Relative to the faulty broker: `out` is the traffic it sends, and `in` the traffic it receives. */
 export type FaultDirection = 'both' | 'in' | 'out';
 
-type LinkFault = {
+export type FaultTarget = {
   readonly brokerId: number;
   readonly peer: FaultPeer;
   readonly direction: FaultDirection;
@@ -63,17 +63,17 @@ export type Fault =
    * Cuts the link silently: traffic stalls without a reset, and new connections time out. Traffic resumes when the
    * fault is cleared.
    */
-  | ({ readonly kind: 'cut' } & LinkFault)
+  | ({ readonly kind: 'cut' } & FaultTarget)
   /** Alternates between cut and connected every `everyMs`, starting with cut. */
-  | ({ readonly kind: 'flap'; readonly everyMs: number } & LinkFault)
+  | ({ readonly kind: 'flap'; readonly everyMs: number } & FaultTarget)
   /** Delays all traffic without reordering it. The delay varies uniformly by ±`jitterMs`. */
-  | ({ readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs: number } & LinkFault)
+  | ({ readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs: number } & FaultTarget)
   /**
    * Drops the fraction `share` (0 to 0.99) of TCP segments. They are retransmitted, so applications see delays but no
    * missing data.
    */
-  | ({ readonly kind: 'loss'; readonly share: number } & LinkFault)
-  | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & LinkFault)
+  | ({ readonly kind: 'loss'; readonly share: number } & FaultTarget)
+  | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & FaultTarget)
   | MessageHold
   | ErrorFault
   /** Simulates a full disk: files stop growing after another `freeBytes` have been written. */
@@ -125,3 +125,5 @@ export type PowerLossOptions = {
   /** If true, a random part of the unsynced pages is lost. If false, all unsynced pages are lost. */
   readonly torn: boolean;
 };
+
+export type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;

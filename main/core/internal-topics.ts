@@ -3,9 +3,12 @@
 /** The topic in which a schema registry stores its schemas. */
 export const schemasTopic = '_schemas';
 
+export const offsetsTopic = '__consumer_offsets';
+export const transactionsTopic = '__transaction_state';
+
 export const kafkaInternalTopics: ReadonlySet<string> = new Set([
-  '__consumer_offsets',
-  '__transaction_state',
+  offsetsTopic,
+  transactionsTopic,
   '__share_group_state',
 ]);
 

@@ -1,7 +1,7 @@
 // Computes the combined effect of all network faults on one direction of a link. Brokers apply the result, and the
 // screens show it. Pure.
 
-import type { ActiveFault, Fault, FaultDirection, FaultPeer } from './faults.ts';
+import type { ActiveFault, Fault, FaultDirection, FaultOf, FaultPeer, FaultTarget } from './faults.ts';
 
 export type LinkEnd = number | 'clients';
 
@@ -76,9 +76,7 @@ export function linkConditionToFaults(link: LinkCondition): readonly LinkFaultPa
   );
 }
 
-type FaultTarget = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
 type LinkKind = NetworkFault['kind'];
-type FaultOf<K extends LinkKind> = Extract<Fault, { kind: K }>;
 type Effect<K extends LinkKind> = {
   lay(link: LinkCondition, fault: FaultOf<K>, sinceMonotonicMs: number): LinkCondition;
   read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof FaultTarget>[];

@@ -1,7 +1,8 @@
 // Plans replica moves that balance brokers or change the replication factor. Pure.
 
 import {
-  isRackUnusedByReplicas,
+  canMoveReplica,
+  chooseBrokerForReplica,
   balancePreferredLeader,
   BrokerReplicaCounts,
   type PartitionPlacement,
@@ -42,7 +43,7 @@ function moveOne(
   for (const to of byLoad) {
     for (const from of byLoad.toReversed()) {
       if (loads.replicas(from.id) - loads.replicas(to.id) < 2) break;
-      const index = placed.findIndex(({ replicas }) => canMove(replicas, from, to, brokers));
+      const index = placed.findIndex(({ replicas }) => canMoveReplica(replicas, from, to, brokers));
       const partition = placed[index];
       if (partition === undefined) continue;
       const replicaIndex = partition.replicas.indexOf(from.id);
@@ -52,18 +53,6 @@ function moveOne(
     }
   }
   return false;
-}
-
-/** A move must not reduce the number of racks that the partition spans. */
-function canMove(
-  replicas: readonly number[],
-  from: BrokerWithRack,
-  to: BrokerWithRack,
-  brokers: readonly BrokerWithRack[],
-): boolean {
-  if (!replicas.includes(from.id) || replicas.includes(to.id)) return false;
-  const staying = replicas.filter((id) => id !== from.id);
-  return isRackUnusedByReplicas(to, staying, brokers) || !isRackUnusedByReplicas(from, staying, brokers);
 }
 
 /**
@@ -79,11 +68,7 @@ export function planReplicationFactorChange(
     // Always keep the first replica, which is the preferred leader.
     const replicas = partition.replicas.slice(0, Math.max(1, factor));
     while (replicas.length < factor) {
-      const free = brokers.filter(({ id }) => !replicas.includes(id));
-      const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, replicas, brokers));
-      const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) =>
-        loads.compare(a.id, b.id, replicas.length),
-      );
+      const best = chooseBrokerForReplica(replicas, replicas.length, brokers, loads);
       if (best === undefined) break;
       loads.add(best.id, replicas.length);
       replicas.push(best.id);

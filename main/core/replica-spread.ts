@@ -74,11 +74,7 @@ export function planBrokerRemoval(
     const replicaIndex = partition.replicas.indexOf(leaving);
     if (replicaIndex < 0) continue;
     const staying = partition.replicas.filter((id) => id !== leaving);
-    const free = others.filter(({ id }) => !staying.includes(id));
-    const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, staying, others));
-    const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) =>
-      loads.compare(a.id, b.id, replicaIndex),
-    );
+    const best = chooseBrokerForReplica(staying, replicaIndex, others, loads);
     if (best === undefined) {
       stuck.push(partition);
       continue;
@@ -164,15 +160,36 @@ function chooseDonor(
   for (const [index, { replicas }] of partitions.entries()) {
     for (const [replicaIndex, donor] of replicas.entries()) {
       if ((replicaIndex === 0) !== isFirst) continue;
-      const staying = replicas.filter((id) => id !== donor);
-      const keepsRacks =
-        isRackUnusedByReplicas(joining, staying, brokers) ||
-        !isRackUnusedByReplicas(brokerOf(brokers, donor), staying, brokers);
-      if (keepsRacks && (best === null || loads.compare(donor, best.donor, replicaIndex) > 0))
+      if (!canMoveReplica(replicas, brokerOf(brokers, donor), joining, brokers)) continue;
+      if (best === null || loads.compare(donor, best.donor, replicaIndex) > 0)
         best = { index, place: replicaIndex, donor };
     }
   }
   return best;
+}
+
+/** A move must not reduce the number of racks that the partition spans. */
+export function canMoveReplica(
+  replicas: readonly number[],
+  from: BrokerWithRack,
+  to: BrokerWithRack,
+  brokers: readonly BrokerWithRack[],
+): boolean {
+  if (!replicas.includes(from.id) || replicas.includes(to.id)) return false;
+  const staying = replicas.filter((id) => id !== from.id);
+  return isRackUnusedByReplicas(to, staying, brokers) || !isRackUnusedByReplicas(from, staying, brokers);
+}
+
+/** Returns the least loaded broker that is not among `replicas`, preferably in a rack that they do not use. */
+export function chooseBrokerForReplica(
+  replicas: readonly number[],
+  replicaIndex: number,
+  brokers: readonly BrokerWithRack[],
+  loads: BrokerReplicaCounts,
+): BrokerWithRack | undefined {
+  const free = brokers.filter(({ id }) => !replicas.includes(id));
+  const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, replicas, brokers));
+  return (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) => loads.compare(a.id, b.id, replicaIndex))[0];
 }
 
 function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRack {
@@ -180,7 +197,7 @@ function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRac
 }
 
 /** Whether the broker's rack holds none of the given replicas. Returns false for a broker without a rack. */
-export function isRackUnusedByReplicas(
+function isRackUnusedByReplicas(
   { rack }: BrokerWithRack,
   replicas: readonly number[],
   brokers: readonly BrokerWithRack[],

@@ -296,32 +296,29 @@ export class Engine implements HostedCluster {
     await this.#schemaRegistry.start();
   }
 
-  /** Applies the project file, if there is one. Its code is loaded on demand. */
+  /** Applies the project file, if there is one. */
   async #applyProject(): Promise<void> {
     if (this.#project === null) return;
+    this.#projectRun = await this.#createProjectRun(this.#project);
+    this.#projectReport = await this.#projectRun.apply();
+  }
+
+  /** Loads the code for project files on demand, and creates a run. */
+  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectRun> {
     const { ProjectRun } = await import('./project/project-run.ts');
-    this.#projectRun = new ProjectRun({
-      ...this.#project,
+    return new ProjectRun({
+      ...options,
       runtime: this.#runtime,
       bootstrap: this.#endpoints,
       directory: this.directory,
       handlers: this.api().handlers,
       onProblem: (message) => console.error(`highwater: ${message}`),
     });
-    this.#projectReport = await this.#projectRun.apply();
   }
 
   #programSetup(): ProgramSetup {
     const applyProject = async (project: Project): Promise<void> => {
-      const { ProjectRun } = await import('./project/project-run.ts');
-      const run = new ProjectRun({
-        project,
-        runtime: this.#runtime,
-        bootstrap: this.#endpoints,
-        directory: this.directory,
-        handlers: this.api().handlers,
-        onProblem: (message) => console.error(`highwater: ${message}`),
-      });
+      const run = await this.#createProjectRun({ project });
       await run.apply().finally(() => run.stop());
     };
     const enableRegistry = (port: number | null) => this.#enableSchemaRegistry(port, probeRegistryClientId);

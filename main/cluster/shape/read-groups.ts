@@ -1,6 +1,7 @@
 // Reads every group with its members and offsets. Each broker lists the groups that it coordinates, so FindCoordinator
 // is never sent: on a cluster that has no `__consumer_offsets` yet, that request would create the topic.
 
+import { offsetsTopic } from '../../core/internal-topics.ts';
 import type { ShapeGroup, ShapeOffset } from '../../contract/cluster-shape.ts';
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
@@ -17,7 +18,6 @@ import { nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
 import { fetchShareOffsets } from '../groups/share-offsets.ts';
 import type { ShapeGaps } from './shape-gaps.ts';
 
-const offsetsTopic = '__consumer_offsets';
 const groupsPerRequest = 500;
 /** The bit that represents the Describe operation in an `authorizedOperations` bit field. */
 const describeBit = 1 << 8;

@@ -1,10 +1,10 @@
 // Predicts whether a group keeps working, from the outcomes of the partitions that it depends on.
 
+import { offsetsTopic } from '../../core/internal-topics.ts';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
 import type { OutageGroup, OutageTopic } from './outage-cluster.ts';
 import { acceptsWrites, type PartitionOutcome } from './partition-outcome.ts';
 
-export const offsetsTopic = '__consumer_offsets';
 const shareStateTopic = '__share_group_state';
 
 export type TopicOutcome = {

@@ -1,7 +1,8 @@
 // Predicts what stops when brokers or racks go down. The Health screen, `highwater check --without` and the previews of
 // local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with real brokers.
 
-import { offsetsTopic, predictGroup, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
+import { offsetsTopic } from '../../core/internal-topics.ts';
+import { predictGroup, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
 import type { OutageCluster, OutagePartition } from './outage-cluster.ts';
 import { brokersOfTarget, type OutageTarget } from './outage-targets.ts';
 import {

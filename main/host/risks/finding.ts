@@ -1,5 +1,6 @@
 // Helpers that all checks use to build their findings and the commands of their fixes.
 
+import { offsetsTopic } from '../../core/internal-topics.ts';
 import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { AffectedResources, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -7,7 +8,6 @@ import { partitionName } from '../../core/ids.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
 import { formatPartitionRanges } from '../../rehearsal/timeline/partitions-text.ts';
 
-export const offsetsTopic = '__consumer_offsets';
 const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
 
 export type LocatedPartition = { readonly topic: ShapeTopic; readonly partition: ShapePartition };

@@ -6,7 +6,7 @@ import type { HangingTransaction } from '../../contract/endpoints/transactions.t
 import type { Finding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { schemasTopic } from '../../core/internal-topics.ts';
+import { schemasTopic, offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsal/timeline/format.ts';
 import { producersPerPartitionMax, retentionOf, type Evidence } from './evidence.ts';
 import {
@@ -15,7 +15,6 @@ import {
   finding,
   buildFix,
   kafkaCommand,
-  offsetsTopic,
   formatPartitionLines,
   setTopicSettings,
   topicsOf,
@@ -113,7 +112,7 @@ function connectTopics({ topics }: ClusterShape): readonly string[] {
 }
 
 function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[] {
-  const stateTopics = new Set([schemasTopic, offsetsTopic, '__transaction_state', ...connectTopics(shape)]);
+  const stateTopics = new Set([schemasTopic, offsetsTopic, transactionsTopic, ...connectTopics(shape)]);
   const deletingStateTopics = shape.topics.filter(
     (topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true,
   );

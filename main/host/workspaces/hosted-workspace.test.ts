@@ -37,8 +37,12 @@ test('a subscription is reconnected when the workspace’s cluster restarts', as
   end();
   await workspace.stop();
   expect(log).toEqual([
-    ...['the first is followed', 'the first stops', 'the first is left'],
-    ...['the second is followed', 'the second is left', 'the second stops'],
+    'the first is followed',
+    'the first stops',
+    'the first is left',
+    'the second is followed',
+    'the second is left',
+    'the second stops',
   ]);
 });
 

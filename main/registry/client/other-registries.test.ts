@@ -1,30 +1,18 @@
 // Replays responses of other registry implementations, including Karapace 6.2 and Apicurio 2.3.1.
 
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { serveJson } from '../../../tests/support/loopback-http.ts';
 import { createRemoteSchemaHandlers } from './open-registry.ts';
 import { createTestRegistryAccess } from './registry.test-kit.ts';
-
-const servers: Server[] = [];
-afterEach(async () => {
-  for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve));
-});
 
 type CannedResponses = Readonly<Record<string, readonly [status: number, body: unknown]>>;
 
 async function startMockRegistry(cannedResponses: CannedResponses, otherwise: readonly [number, unknown]) {
-  const server = createServer((request, response) => {
-    request.resume().on('end', () => {
-      const [status, body] = cannedResponses[`${request.method} ${request.url}`] ?? otherwise;
-      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
-    });
+  const url = await serveJson((request) => {
+    const [status, body] = cannedResponses[`${request.method} ${request.url}`] ?? otherwise;
+    return { status, body };
   });
-  servers.push(server);
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return createRemoteSchemaHandlers(
-    createTestRegistryAccess(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, { login: 'none' }),
-  );
+  return createRemoteSchemaHandlers(createTestRegistryAccess(url, { login: 'none' }));
 }
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });

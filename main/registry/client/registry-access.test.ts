@@ -2,20 +2,16 @@
 // failures.
 
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
+import { listenOnLoopback } from '../../../tests/support/loopback-http.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
 import { createRemoteSchemaHandlers } from './open-registry.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
 import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
-const closing: (() => Promise<unknown>)[] = [];
-afterEach(async () => {
-  await stopTestRegistries();
-  for (const close of closing.splice(0)) await close();
-});
+afterEach(stopTestRegistries);
 
 type ReceivedRequest = {
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
@@ -33,9 +29,7 @@ async function serve(
       response.writeHead(status).end(body);
     });
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  closing.push(() => new Promise((resolve) => server.close(resolve)));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return `http://${await listenOnLoopback(server)}`;
 }
 
 async function stepsOf(access: RegistryAccess): Promise<readonly ConnectionStep[]> {

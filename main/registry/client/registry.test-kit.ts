@@ -5,12 +5,10 @@ import type { ServerOptions } from 'node:https';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
-import { Registry } from '../server/operations/registry.ts';
 import { RegistryError } from '../registry-error.ts';
 import { startHttpServer, type HttpServer } from '../server/http/http-server.ts';
-import { dispatchRequest, createRegistryRoutes } from '../server/http/routes.ts';
-import { parseRegistryRecord, serializeRegistryRecord } from '../server/state/records.ts';
-import { RegistryState } from '../server/state/registry-state.ts';
+import { dispatchRequest } from '../server/http/routes.ts';
+import { createInMemoryRegistry } from '../server/in-memory-registry.test-kit.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
 
 const servers: HttpServer[] = [];
@@ -31,19 +29,7 @@ const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;
 
 export async function startTestRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
   const asked: string[] = [];
-  const state = new RegistryState();
-  const routes = createRegistryRoutes(
-    new Registry(state),
-    (decide) => {
-      const { records, answer } = decide();
-      for (const text of records.map(serializeRegistryRecord)) {
-        const record = parseRegistryRecord(text);
-        if (record !== null) state.apply(record, 1000);
-      }
-      return Promise.resolve(answer);
-    },
-    () => 'shop',
-  );
+  const { routes } = createInMemoryRegistry('shop', 1000);
   const requireLogin = (header: string | undefined) =>
     logins.includes(header ?? '')
       ? Promise.resolve()

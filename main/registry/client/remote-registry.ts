@@ -322,13 +322,8 @@ export class RemoteRegistry {
     return this.#modes;
   }
 
-  async #defaultLevel(): Promise<string | null> {
-    try {
-      return levelOf(await this.#client.request('GET', '/config'));
-    } catch (error) {
-      if (!(error instanceof RemoteRegistryError)) throw error;
-      return null;
-    }
+  #defaultLevel(): Promise<string | null> {
+    return this.#client.request('GET', '/config').then(levelOf, nullIfRejected);
   }
 
   async #version(subject: string, version: number | 'latest'): Promise<RemoteSchema> {

@@ -8,21 +8,10 @@ import { createMessageWriter, encodeJsonText, type WriterSchema } from '../../se
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { startHttpServer } from './http/http-server.ts';
-import { dispatchRequest, createRegistryRoutes } from './http/routes.ts';
-import { Registry } from './operations/registry.ts';
-import { RegistryState } from './state/registry-state.ts';
+import { dispatchRequest } from './http/routes.ts';
+import { createInMemoryRegistry } from './in-memory-registry.test-kit.ts';
 
-const state = new RegistryState();
-const registry = new Registry(state);
-const routes = createRegistryRoutes(
-  registry,
-  (decide) => {
-    const { records, answer } = decide();
-    for (const record of records) state.apply(record, 0);
-    return Promise.resolve(answer);
-  },
-  () => 'cluster',
-);
+const { registry, routes } = createInMemoryRegistry('cluster', 0);
 const server = await startHttpServer({ host: '127.0.0.1', port: 0 }, (request) => dispatchRequest(routes, request));
 afterAll(() => server.close());
 

@@ -18,6 +18,7 @@ import { toRegistryError } from '../registry-error.ts';
 import { formatIncompatibility } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
+import type { SchemaTextWithReferences } from './operations/schema-reader.ts';
 import { resolveEffectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
 import type { SchemaVersion } from './state/registry-state.ts';
 
@@ -55,7 +56,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
           problem: null,
           known: known?.version ?? null,
           conflict: conflict && { version: conflict.with.version, reasons: reasons ?? [] },
-          changes: changesTo(live.at(-1), toSubmittedSchema(input), input.subject),
+          changes: changes(live.at(-1), { ...toSubmittedSchema(input), subject: input.subject }),
         };
       } catch (error) {
         const refused = toRegistryError(error);
@@ -119,18 +120,12 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     return [{ subject, latest: { kind, id, version, registeredMs }, level, ...builtIn }];
   }
 
-  function changes(old: SchemaVersion | undefined, next: SchemaVersion): readonly SchemaChangeView[] {
+  function changes(
+    old: SchemaVersion | undefined,
+    next: SchemaVersion | SchemaTextWithReferences,
+  ): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== next.schemaType) return [];
     return diffOutlines(registry.parsed(old).outline(), registry.parsed(next).outline());
-  }
-
-  function changesTo(
-    old: SchemaVersion | undefined,
-    sent: SubmittedSchema,
-    subject: string,
-  ): readonly SchemaChangeView[] {
-    if (old === undefined || old.schemaType !== sent.schemaType) return [];
-    return diffOutlines(registry.parsed(old).outline(), registry.parsed({ ...sent, subject }).outline());
   }
 
   function forReading(id: number): readonly SchemaForReading[] {

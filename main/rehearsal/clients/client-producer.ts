@@ -8,7 +8,8 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import type { Runtime, Timer } from '../../runtime/runtime.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProducerSettings } from './producer-presets.ts';
 import type { SendCallback } from './producer/producer-batch.ts';
 import { RecordAccumulator } from './producer/record-accumulator.ts';
@@ -123,13 +124,7 @@ export class ClientProducer {
   /** Flushes for at most `timeoutMs`, then fails all remaining records. */
   async close(timeoutMs = 30_000): Promise<void> {
     if (this.#sender.isClosed) return;
-    const { clock } = this.#options.runtime;
-    let deadline: Timer | null = null;
-    const late = new Promise<void>((resolve) => {
-      deadline = clock.at(clock.monotonicMs() + timeoutMs, resolve);
-    });
-    await Promise.race([this.flush(), late]);
-    (deadline as Timer | null)?.cancel();
+    await waitAtMost(this.#options.runtime.clock, timeoutMs, this.flush());
     this.#client.close();
     this.#sender.close();
   }

@@ -4,7 +4,7 @@
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import type { WorkloadView } from '../../contract/views.ts';
 import type { JournalEntry } from '../../core/journal.ts';
-import { pause } from '../../runtime/pause.ts';
+import { pause, waitAtMost } from '../../runtime/pause.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { CounterRates } from '../../cluster/view/counter-rates.ts';
 import { BrokerSockets, type AddressResolver } from './broker-sockets.ts';
@@ -124,13 +124,7 @@ export class DemoWorkload {
     this.#consumer = null;
     if (closing.length === 0) return;
     // kafkajs retries in-flight requests forever if no broker responds, so stop waiting after a deadline.
-    const { clock } = this.#options;
-    let timer: Timer | null = null;
-    const deadline = new Promise<void>((resolve) => {
-      timer = clock.at(clock.monotonicMs() + disconnectMsMax, resolve);
-    });
-    await Promise.race([Promise.allSettled(closing), deadline]);
-    (timer as Timer | null)?.cancel();
+    await waitAtMost(this.#options.clock, disconnectMsMax, Promise.allSettled(closing));
   }
 
   async #connectProducer({ kafka, defaultPartitioner }: KafkaJsClient): Promise<void> {

@@ -4,6 +4,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import { RegistryClient, isJsonObject } from '../../registry/client/registry-client.ts';
+import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { SchemaRegistrationPlan } from './client-plans.ts';
 
@@ -84,7 +85,7 @@ export class SchemaRegistrationLoad {
     for (let number = 0; !this.#isStopped; number++) {
       const sentMs = clock.monotonicMs();
       await this.#register(schemaText(this.#firstNumber + number), sentMs);
-      await this.#sleepUntil(sentMs + 1000 / plan.rate);
+      await pause(clock, sentMs + 1000 / plan.rate - clock.monotonicMs());
     }
   }
 
@@ -109,13 +110,9 @@ export class SchemaRegistrationLoad {
         return;
       } catch (error) {
         addMark({ atMs: clock.monotonicMs(), client: plan.name, kind: 'error', text: errorMessage(error) });
-        await this.#sleepUntil(clock.monotonicMs() + retryMs);
+        await pause(clock, retryMs);
       }
     }
-  }
-
-  #sleepUntil(untilMs: number): Promise<void> {
-    return new Promise((resolve) => void this.#options.clock.at(untilMs, resolve));
   }
 }
 

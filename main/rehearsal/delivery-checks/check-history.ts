@@ -3,18 +3,21 @@
 //
 // The checker assumes that a topic name identifies one topic, so a run that recreates a topic must use a new name.
 
+import { offsetsTopic } from '../../core/internal-topics.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type {
-  HistoryEventOfType,
-  FinalLog,
-  ClientHistory,
-  HistoryCounts,
-  HistoryReport,
-  HistoryRule,
-  HistoryViolation,
-  ProducerDeliverySettings,
-  RecordName,
-  StoredRecord,
+import {
+  nameOf,
+  partitionKey,
+  type HistoryEventOfType,
+  type FinalLog,
+  type ClientHistory,
+  type HistoryCounts,
+  type HistoryReport,
+  type HistoryRule,
+  type HistoryViolation,
+  type ProducerDeliverySettings,
+  type StoredRecord,
+  type TopicPartition,
 } from './history.ts';
 import { checkDeletionCompactionAndOwnership } from './check-topics.ts';
 import { checkTransactions } from './check-transactions.ts';
@@ -22,20 +25,14 @@ import { isLossPermitted, classifyLoss, type LossClassification } from './loss-e
 
 export const violationCountMax = 100;
 
-const offsetsTopic = '__consumer_offsets';
-
 /** The record read at an offset, and when it was first read. */
 type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
-type Partition = { readonly topic: string; readonly partition: number };
 
 export function checkHistory(history: ClientHistory): HistoryReport {
-  const check = new HistoryCheck(history);
-  return check.run();
+  return new HistoryCheck(history).run();
 }
 
-const keyOf = ({ topic, partition }: Partition): string => `${topic}-${partition}`;
-const partitionOf = ({ topic, partition }: Partition): Partition => ({ topic, partition });
-const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
+const partitionOf = ({ topic, partition }: TopicPartition): TopicPartition => ({ topic, partition });
 
 class HistoryCheck {
   readonly #history: ClientHistory;
@@ -63,7 +60,7 @@ class HistoryCheck {
   constructor(history: ClientHistory) {
     this.#history = history;
     this.#producers = new Map(history.producers.map((each) => [each.producer, each]));
-    this.#logs = new Map(history.logs.map((each) => [keyOf(each), each]));
+    this.#logs = new Map(history.logs.map((each) => [partitionKey(each), each]));
   }
 
   run(): HistoryReport {
@@ -72,21 +69,20 @@ class HistoryCheck {
     for (const event of events) {
       if (event.type !== 'sent') continue;
       this.#counts.sent++;
-      sent.add(`${nameOf(event)}@${keyOf(event)}`);
+      sent.add(`${nameOf(event)}@${partitionKey(event)}`);
     }
     for (const log of logs) this.#checkLog(log, sent);
     this.#checkSendOutcomes();
     this.#checkReads();
     this.#checkCommits();
     for (const event of events) if (event.type === 'transaction') this.#counts.transactions[event.outcome]++;
-    const report = (rule: HistoryRule, place: Partition, message: string): void =>
-      this.#violation(rule, place, message);
+    const report = this.#violation.bind(this);
     checkTransactions(this.#history, report);
     checkDeletionCompactionAndOwnership(this.#history, report);
     return { counts: this.#counts, violations: this.#violations, violationCount: this.#violationCount };
   }
 
-  #violation(rule: HistoryRule, { topic, partition }: Partition, message: string): void {
+  #violation(rule: HistoryRule, { topic, partition }: TopicPartition, message: string): void {
     this.#violationCount++;
     if (this.#violations.length >= violationCountMax) return;
     this.#violations.push({ rule, topic, partition, message });
@@ -104,7 +100,7 @@ class HistoryCheck {
     for (const record of log.records) {
       const name = nameOf(record);
       const isIdempotent = this.#producers.get(record.producer)?.isIdempotent === true;
-      if (!sent.has(`${name}@${keyOf(log)}`)) {
+      if (!sent.has(`${name}@${partitionKey(log)}`)) {
         this.#violation('invented', log, `offset ${record.offset} holds ${name}, which no producer sent`);
       }
       const first = offsets.get(name);
@@ -141,7 +137,7 @@ class HistoryCheck {
     const sendOutcomes = this.#history.events.filter(
       (event) => event.type === 'acknowledged' || event.type === 'failed',
     );
-    for (const [key, events] of groupBy(sendOutcomes, keyOf)) {
+    for (const [key, events] of groupBy(sendOutcomes, partitionKey)) {
       const log = this.#logs.get(key) ?? null;
       const byName = groupBy(log?.records ?? [], nameOf);
       const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
@@ -199,8 +195,10 @@ class HistoryCheck {
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
-    const key = keyOf(event);
-    const snapshotAtAck = this.#history.inSync.findLast((fact) => keyOf(fact) === key && fact.atMs <= event.atMs);
+    const key = partitionKey(event);
+    const snapshotAtAck = this.#history.inSync.findLast(
+      (fact) => partitionKey(fact) === key && fact.atMs <= event.atMs,
+    );
     return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (snapshotAtAck?.leaderEpoch ?? -1));
   }
 
@@ -241,7 +239,7 @@ class HistoryCheck {
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    for (const [key, events] of groupBy(reads, keyOf)) {
+    for (const [key, events] of groupBy(reads, partitionKey)) {
       const seen = new Map<number, Seen>();
       const log = this.#logs.get(key);
       const final = new Map((log?.records ?? []).map((record) => [record.offset, nameOf(record)]));
@@ -329,8 +327,8 @@ class HistoryCheck {
       (event) => event.type === 'committed' || event.type === 'committedRead',
     );
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${keyOf(event)}`);
-    for (const [key, events] of groupBy(commits, (event) => `${event.group} ${keyOf(event)}`)) {
+    const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${partitionKey(event)}`);
+    for (const [key, events] of groupBy(commits, (event) => `${event.group} ${partitionKey(event)}`)) {
       // Each OffsetCommit or OffsetFetch is compared only with commits that were acknowledged before it was sent.
       // Concurrent requests have no defined order.
       const acknowledged: HistoryEventOfType<'committed'>[] = [];
@@ -354,7 +352,7 @@ class HistoryCheck {
 
   /** Checks that a group received every record below its committed offset. */
   #checkGroupReads(commit: HistoryEventOfType<'committed'>, reads: readonly HistoryEventOfType<'read'>[]): void {
-    const log = this.#logs.get(keyOf(commit));
+    const log = this.#logs.get(partitionKey(commit));
     if (log === undefined) return;
     const given = new Set<number>();
     for (const event of reads) for (const record of event.records) given.add(record.offset);

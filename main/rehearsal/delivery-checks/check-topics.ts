@@ -3,13 +3,15 @@
 // - Compaction keeps the latest record of each key.
 // - A partition is never assigned to two members in one epoch, or while another member holds it (KIP-848).
 
-import type { HistoryEventOfType, FinalLog, ClientHistory, ReportViolation } from './history.ts';
+import { offsetsTopic } from '../../core/internal-topics.ts';
+import {
+  partitionKey,
+  type HistoryEventOfType,
+  type FinalLog,
+  type ClientHistory,
+  type ReportViolation,
+} from './history.ts';
 import { isLossPermitted } from './loss-excuse.ts';
-
-type TopicPartition = { readonly topic: string; readonly partition: number };
-
-const offsetsTopic = '__consumer_offsets';
-const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 
 export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: ReportViolation): void {
   checkLogStarts(history, report);

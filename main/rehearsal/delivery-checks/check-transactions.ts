@@ -3,23 +3,17 @@
 // - They never see the records of an aborted transaction.
 // - A group's committed offsets cover exactly the input records whose output was committed.
 
-import type {
-  FinalLog,
-  ClientHistory,
-  RecordName,
-  ReportViolation,
-  TransactionEvent,
-  TransactionRecord,
+import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
+import {
+  nameOf,
+  partitionKey,
+  type FinalLog,
+  type ClientHistory,
+  type ReportViolation,
+  type TransactionEvent,
+  type TransactionRecord,
 } from './history.ts';
 import { isLossPermitted, mayHaveLostRecords } from './loss-excuse.ts';
-
-type TopicPartition = { readonly topic: string; readonly partition: number };
-
-const offsetsTopic = '__consumer_offsets';
-const transactionsTopic = '__transaction_state';
-
-const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
-const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 
 export function checkTransactions(history: ClientHistory, report: ReportViolation): void {
   checkEpochs(history, report);

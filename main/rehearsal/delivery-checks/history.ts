@@ -1,6 +1,8 @@
 // The history of a run: the responses that its clients received, in order, and the final contents of the logs. These
 // types are plain data. check-history.ts validates a history against Kafka's guarantees.
 
+export type TopicPartition = { readonly topic: string; readonly partition: number };
+
 /**
  * Identifies a record by the name of its producer and a number that increases with each record that the producer sends.
  * Both are stored at the start of the record's value.
@@ -13,13 +15,11 @@ export type ProducerDeliverySettings = {
   readonly isIdempotent: boolean;
 };
 
-type InPartition = { readonly topic: string; readonly partition: number };
-
 /** A request or response that a client observed. All times are on one clock that the clients of a run share. */
 export type HistoryEvent =
-  | (RecordName & InPartition & { readonly type: 'sent'; readonly atMs: number })
+  | (RecordName & TopicPartition & { readonly type: 'sent'; readonly atMs: number })
   | (RecordName &
-      InPartition & {
+      TopicPartition & {
         readonly type: 'acknowledged';
         readonly atMs: number;
         /** When the produce request was sent. Needed only in runs in which disks lose data. */
@@ -31,14 +31,14 @@ export type HistoryEvent =
         readonly key?: string;
       })
   | (RecordName &
-      InPartition & {
+      TopicPartition & {
         readonly type: 'failed';
         readonly atMs: number;
         readonly error: string;
         /** Whether every attempt was definitely rejected. If false, the record may have been written. */
         readonly isRefused: boolean;
       })
-  | (InPartition & {
+  | (TopicPartition & {
       readonly type: 'read';
       readonly atMs: number;
       /** When the fetch request was sent. Needed only in runs in which disks lose data. */
@@ -57,7 +57,7 @@ export type HistoryEvent =
       /** The fetched records, sorted by offset. Gaps between offsets may be control records. */
       readonly records: readonly StoredRecord[];
     })
-  | (InPartition & {
+  | (TopicPartition & {
       readonly type: 'committed';
       /** When the commit was requested. `atMs` is when it was acknowledged. */
       readonly startMs: number;
@@ -65,7 +65,7 @@ export type HistoryEvent =
       readonly group: string;
       readonly offset: number;
     })
-  | (InPartition & {
+  | (TopicPartition & {
       readonly type: 'committedRead';
       readonly startMs: number;
       readonly atMs: number;
@@ -73,14 +73,14 @@ export type HistoryEvent =
       /** Null if the group has no committed offset. */
       readonly offset: number | null;
     })
-  | (InPartition & {
+  | (TopicPartition & {
       /** DeleteRecords was acknowledged: every in-sync replica starts at `lowWatermark` or later. */
       readonly type: 'recordsDeleted';
       readonly startMs: number;
       readonly atMs: number;
       readonly lowWatermark: number;
     })
-  | (InPartition & {
+  | (TopicPartition & {
       /** A heartbeat response (KIP-848) assigned the partition to the member in this epoch. */
       readonly type: 'owned';
       readonly atMs: number;
@@ -90,7 +90,7 @@ export type HistoryEvent =
       /** The broker that responded. */
       readonly coordinator: number;
     })
-  | (InPartition & {
+  | (TopicPartition & {
       /** The coordinator accepted a heartbeat in which the member reported that it still holds the partition. */
       readonly type: 'held';
       readonly startMs: number;
@@ -115,7 +115,7 @@ export type HistoryEvent =
 
 /** A record written in a transaction, with the position of its input record. */
 export type TransactionRecord = RecordName &
-  InPartition & { readonly source: InPartition & { readonly offset: number } };
+  TopicPartition & { readonly source: TopicPartition & { readonly offset: number } };
 
 /** A transaction that its producer has finished or abandoned. */
 export type TransactionEvent = {
@@ -127,7 +127,7 @@ export type TransactionEvent = {
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly records: readonly TransactionRecord[];
   readonly group: string;
-  readonly offsets: readonly (InPartition & { readonly offset: number })[];
+  readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
 };
 
 export type StoredRecord = RecordName & {
@@ -142,7 +142,7 @@ export type StoredRecord = RecordName & {
  * The contents of a partition, read from its leader after the cluster has recovered. Partitions of deleted topics have
  * no final log.
  */
-export type FinalLog = InPartition & {
+export type FinalLog = TopicPartition & {
   readonly logStartOffset: number;
   readonly highWatermark: number;
   /** Whether the topic is compacted, in which case a missing record does not prove a loss. */
@@ -153,7 +153,7 @@ export type FinalLog = InPartition & {
 };
 
 /** A partition's leader and ISR according to the metadata, valid from `atMs` until the next snapshot. */
-export type IsrSnapshot = InPartition & {
+export type IsrSnapshot = TopicPartition & {
   readonly atMs: number;
   readonly leader: number;
   /** The partition's leader epoch. Absent if the run did not capture it. */
@@ -232,7 +232,7 @@ export type HistoryRule =
   | 'epoch-given-twice'
   | 'offsets-apart';
 
-export type HistoryViolation = InPartition & { readonly rule: HistoryRule; readonly message: string };
+export type HistoryViolation = TopicPartition & { readonly rule: HistoryRule; readonly message: string };
 
 export type HistoryCounts = {
   readonly sent: number;
@@ -276,11 +276,7 @@ export type HistoryCounts = {
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
 /** A callback that receives each violation of a guarantee. */
-export type ReportViolation = (
-  rule: HistoryRule,
-  topicPartition: { readonly topic: string; readonly partition: number },
-  message: string,
-) => void;
+export type ReportViolation = (rule: HistoryRule, topicPartition: TopicPartition, message: string) => void;
 
 export type HistoryReport = {
   readonly counts: HistoryCounts;
@@ -288,6 +284,9 @@ export type HistoryReport = {
   readonly violations: readonly HistoryViolation[];
   readonly violationCount: number;
 };
+
+export const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
+export const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
 
 /** Returns the prefix of a record's value that identifies it. `parseRecordName` parses it. */
 export function formatRecordName({ producer, number }: RecordName): string {

@@ -70,7 +70,7 @@ export class DrillClients {
       topic: prefix + plan.topic,
       random: seededRandom(this.#seed, 'producer', name),
       history: this.history,
-      addMark: (mark) => this.#addMark(mark),
+      addMark: (mark) => this.addMark(mark),
     });
     this.producers.set(name, producer);
     await producer.start();
@@ -89,7 +89,7 @@ export class DrillClients {
       deadLetters: plan.deadLetters === null ? null : prefix + plan.deadLetters,
       random: seededRandom(this.#seed, 'group', name),
       history: this.history,
-      addMark: (mark) => this.#addMark(mark),
+      addMark: (mark) => this.addMark(mark),
     });
     this.groups.set(name, group);
     for (let count = 0; count < plan.members; count++) group.addMember();
@@ -110,7 +110,7 @@ export class DrillClients {
         from: prefix + plan.from,
         to: prefix + plan.to,
         random: seededRandom(this.#seed, 'copier', name),
-        addMark: (mark) => this.#addMark(mark),
+        addMark: (mark) => this.addMark(mark),
       });
     this.copiers.set(name, load);
     return load.startProcess();
@@ -124,7 +124,7 @@ export class DrillClients {
     const program = new ProgramUnderTest({
       world: this.#world,
       plan,
-      onOutput: (client, text) => this.note({ atMs: clock.monotonicMs(), client, kind: 'note', text }),
+      onOutput: (client, text) => this.addMark({ atMs: clock.monotonicMs(), client, kind: 'note', text }),
     });
     this.programs.set(name, program);
     await program.start();
@@ -142,7 +142,7 @@ export class DrillClients {
       registryUrl,
       plan,
       subject,
-      addMark: (mark) => this.#addMark(mark),
+      addMark: (mark) => this.addMark(mark),
     });
     this.registrars.set(name, registrar);
     registrar.start();
@@ -184,11 +184,6 @@ export class DrillClients {
       group.clearPoison();
       if (group.hasHanging) await group.restart();
     }
-  }
-
-  /** Adds a mark to the timeline lane of `mark.client`. */
-  note(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
-    this.#addMark(mark);
   }
 
   sample(nowMs: number, view: ClusterView): DrillSample {
@@ -251,7 +246,8 @@ export class DrillClients {
     ]);
   }
 
-  #addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
+  /** Adds a mark to the timeline lane of `mark.client`. */
+  addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
     const atMs = Math.round(mark.atMs - this.#originMs);
     for (let index = this.#marks.length - 1; index >= Math.max(0, this.#marks.length - 20); index--) {
       const before = this.#marks[index];

@@ -244,7 +244,7 @@ export class DrillRun {
         ],
       },
       nowMs: () => Math.round(this.#clock.elapsedMs),
-      addNote: (text) => this.#clients.note({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
+      addNote: (text) => this.#clients.addMark({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
       repair: (repair, place) =>
         performRepair(repair, place, {
           control: world.control,

@@ -8,7 +8,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { describeQuorum } from '../../cluster/quorum/quorum-admin.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { isInternalTopic } from '../../core/internal-topics.ts';
+import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -47,8 +47,6 @@ export type OutageObservation = {
 type Partition = PartitionsOfLeader['partitions'][number];
 type Responses = Map<string, ProbeResponse>;
 
-const offsetsTopic = '__consumer_offsets';
-const transactionsTopic = '__transaction_state';
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
 const quorumTimeoutMs = 10_000;
 /**

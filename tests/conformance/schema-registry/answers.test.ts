@@ -1,14 +1,10 @@
 import { expect, test } from 'vitest';
 import { printJson } from '../../../main/serde/json/json-tree.ts';
-import { Registry } from '../../../main/registry/server/operations/registry.ts';
+import { createInMemoryRegistry } from '../../../main/registry/server/in-memory-registry.test-kit.ts';
 import { RegistryError } from '../../../main/registry/registry-error.ts';
 import { RawTextResponse } from '../../../main/registry/server/http/route.ts';
-import { dispatchRequest, createRegistryRoutes } from '../../../main/registry/server/http/routes.ts';
-import {
-  parseRegistryRecord,
-  serializeRegistryRecord,
-  type SerializedRegistryRecord,
-} from '../../../main/registry/server/state/records.ts';
+import { dispatchRequest } from '../../../main/registry/server/http/routes.ts';
+import { parseRegistryRecord } from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { recordedRestCases, type RestCase } from './golden-cases.ts';
 
@@ -22,21 +18,8 @@ const intentionalDifferences: ReadonlyMap<number, string> = new Map([
 /** The recorded cases for HTTP content negotiation. This file bypasses the HTTP server, so it skips them. */
 const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
-const state = new RegistryState();
-const log: SerializedRegistryRecord[] = [];
-const routes = createRegistryRoutes(
-  new Registry(state),
-  (decide) => {
-    const { records, answer } = decide();
-    for (const text of records.map(serializeRegistryRecord)) {
-      log.push(text);
-      const record = parseRegistryRecord(text);
-      if (record !== null) state.apply(record, 0);
-    }
-    return Promise.resolve(answer);
-  },
-  () => 'CLUSTER-ID',
-);
+const { registry, routes, log } = createInMemoryRegistry('CLUSTER-ID', 0);
+const { state } = registry;
 
 type RestRequest = Pick<RestCase, 'method' | 'path'> & Partial<Pick<RestCase, 'body' | 'raw'>>;
 

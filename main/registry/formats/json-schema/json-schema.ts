@@ -6,7 +6,7 @@ import { bundleJsonSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
 import { findJsonSchemaIncompatibilities } from './json-compatibility.ts';
 import { buildJsonSchemaOutline } from './json-outline.ts';
-import { JsonSchemaLoader } from './schema-loader.ts';
+import { JsonSchemaLoader, withSortedKeys } from './schema-loader.ts';
 import type { Subschema } from './schema-node.ts';
 
 class JsonSchema implements ParsedSchema {
@@ -59,10 +59,4 @@ function withNumbers(value: Json): Json {
   if (value instanceof JsonNumber) return normalizeAsBigDecimal(value);
   if (isArray(value)) return value.map(withNumbers);
   return isObject(value) ? new Map([...value].map(([key, each]) => [key, withNumbers(each)])) : value;
-}
-
-function withSortedKeys(value: Json): Json {
-  if (isArray(value)) return value.map(withSortedKeys);
-  if (!isObject(value)) return value;
-  return new Map([...value].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, each]) => [key, withSortedKeys(each)]));
 }

@@ -26,15 +26,27 @@ const keywordsOf: readonly (readonly [type: TypeName, keywords: readonly string[
   [
     'object',
     [
-      ...['properties', 'required', 'minProperties', 'maxProperties', 'dependencies', 'dependentRequired'],
-      ...['dependentSchemas', 'patternProperties', 'additionalProperties', 'propertyNames'],
+      'properties',
+      'required',
+      'minProperties',
+      'maxProperties',
+      'dependencies',
+      'dependentRequired',
+      'dependentSchemas',
+      'patternProperties',
+      'additionalProperties',
+      'propertyNames',
     ],
   ],
   ['number', ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']],
 ];
 /** Keywords that are ignored before draft 2019-09, as in Confluent's registry. */
 const modernKeywords: ReadonlySet<string> = new Set([
-  ...['prefixItems', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties', 'unevaluatedItems'],
+  'prefixItems',
+  'dependentRequired',
+  'dependentSchemas',
+  'unevaluatedProperties',
+  'unevaluatedItems',
 ]);
 /** Keywords that draft 2019-09 replaced with others. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
@@ -337,12 +349,11 @@ function textOf(json: JsonObject, keyword: string): string | null {
 
 /** Prints a value with sorted keys, so that equal values have equal text. */
 function sortedText(value: Json): string {
-  const sorted = (each: Json): Json => {
-    if (isArray(each)) return each.map(sorted);
-    if (!isObject(each)) return each;
-    return new Map(
-      [...each].map(([key, inside]) => [key, sorted(inside)] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
-    );
-  };
-  return printJson(sorted(value));
+  return printJson(withSortedKeys(value));
+}
+
+export function withSortedKeys(value: Json): Json {
+  if (isArray(value)) return value.map(withSortedKeys);
+  if (!isObject(value)) return value;
+  return new Map([...value].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, each]) => [key, withSortedKeys(each)]));
 }
