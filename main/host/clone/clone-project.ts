@@ -61,7 +61,7 @@ function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: Pr
     new Set(replicaAssignment.map(({ length }) => length)).size > 1;
   const observers = plan.brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => `broker ${id}`);
   add('The placement and own settings of internal topics', names(plan.topics.filter((each) => !topics.includes(each))));
-  add('The extra replicas of partitions that have more than their siblings', names(topics.filter(isUneven)));
+  add('Extra replicas in topics with uneven replica counts', names(topics.filter(isUneven)));
   add('Brokers that are not voters (all brokers of a project are)', observers);
   add('Schemas', schemas?.subjects.map(({ subject }) => subject) ?? []);
   const groupIds = plan.groups.map(({ groupId }) => groupId);

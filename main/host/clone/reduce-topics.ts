@@ -62,13 +62,13 @@ export function reduceTopics(
       shortened.set(fullTopic, fullTopic);
     } else {
       const counts = `${part.replicaAssignment.length} of ${fullTopic.replicaAssignment.length} kept`;
-      notes.add('left-out', 'Partitions whose risks other partitions represent', [
+      notes.add('left-out', 'Partitions that fail in the same way as ones that were kept', [
         `${fullTopic.source.name} (${counts})`,
       ]);
     }
   }
   const leftOut = topics.filter((topic) => !shortened.has(topic)).map(({ source }) => source.name);
-  const text = 'Topics whose risks other topics represent, because the cluster is too large for one machine';
+  const text = 'Topics that fail in the same way as ones that were kept (the cluster is too large for one machine)';
   notes.addFor('left-out', text, leftOut);
   return topics.flatMap((topic) => shortened.get(topic) ?? []);
 }

@@ -36,7 +36,11 @@ export function compareOutcomes(plan: RehearsalPlan, observation: OutageObservat
     groupsStopped: sorted(Object.keys(responses.groupsStopped)),
     quorumLost: observation.isQuorumLost,
   };
-  const untestableNote = { kind: 'left-out', text: 'Writes that no client can test', subjects: untestable } as const;
+  const untestableNote = {
+    kind: 'left-out',
+    text: 'Write tests of topics that clients cannot write to',
+    subjects: untestable,
+  } as const;
   return {
     without: plan.without,
     predicted,

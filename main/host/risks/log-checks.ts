@@ -131,7 +131,7 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
         (topic) => `${topic.name}: cleanup.policy=${topic.effectiveSettings?.['cleanup.policy']}`,
       ),
       fix: buildFix(
-        'Use compaction alone.',
+        'Set cleanup.policy=compact.',
         deletingStateTopics.map(({ name }) => setTopicSettings(name, { 'cleanup.policy': 'compact' })),
       ),
     }),
@@ -160,7 +160,7 @@ function checkProducerIds({ producerCounts }: Evidence, all: readonly Named[]): 
   const isGrowing = crowded.some(({ added }) => added > 0);
   return finding('producer-ids', {
     level: isGrowing ? 'warning' : 'info',
-    title: `Producer ids ${isGrowing ? 'are piling' : 'have piled'} up in ${plural(crowded.length, 'topic')}`,
+    title: `Producer ids ${isGrowing ? 'are accumulating' : 'have accumulated'} in ${plural(crowded.length, 'topic')}`,
     consequence:
       'Brokers keep every producer id in memory for producer.id.expiration.ms, a day by default. An application that ' +
       'creates a producer for each request can exhaust their heap.',
@@ -208,7 +208,7 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
       level: 'warning',
       title: `${counted(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
       consequence:
-        'Retention goes by the largest timestamp of a segment. That segment and all later ones are kept until this ' +
+        'Retention uses the largest timestamp of a segment. That segment and all later ones are kept until this ' +
         'time has passed, so the partition keeps growing.',
       affected: affected(future),
       details: formatPartitionLines(future, ({ timestamp }) => `${formatDuration(timestamp - shape.readWallMs)} ahead`),

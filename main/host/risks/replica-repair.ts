@@ -65,7 +65,7 @@ export class RepairPlanner {
     const sentences = [
       advice,
       ...(steps.length === 0 ? [] : [`The fix ${steps.join(', and then ')}.`]),
-      ...(this.#brokers.size < 3 ? ['Two in-sync copies and one spare replica need a third broker.'] : []),
+      ...(this.#brokers.size < 3 ? ['Add a third broker to have two in-sync replicas and a spare.'] : []),
       ...(isMoving ? ['A reassignment is in progress. Check again when it has finished.'] : []),
     ];
     return buildFix(sentences.join(' '), actions);

@@ -199,7 +199,7 @@ describe('fixes', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
     const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({
-      text: expect.stringContaining('need a third broker'),
+      text: expect.stringContaining('Add a third broker'),
       actions: [],
     });
   });

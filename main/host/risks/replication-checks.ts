@@ -278,7 +278,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
     ...finding('rack-loss:no-rack', {
       level: 'warning',
       title: `${counted(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
-      consequence: 'Kafka cannot keep replicas apart from a rack that it does not know, and neither can this check.',
+      consequence: 'Neither Kafka nor this check can take an unknown rack into account.',
       affected: { brokers: rackless.map(({ id }) => id) },
       details: rackless.map(({ id }) => `broker ${id}: broker.rack is not set`),
       fix: 'Set broker.rack on these brokers, restart them one at a time, and check again.',

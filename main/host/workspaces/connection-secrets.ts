@@ -27,7 +27,7 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   } catch (error) {
     // Do not include the parser's error message, because it could quote the secrets.
     if (error instanceof SyntaxError || error instanceof v.ValiError) {
-      throw new ClusterError('WORKSPACE_DAMAGED', `${path} can't be read`, 'give the password and the key again');
+      throw new ClusterError('WORKSPACE_DAMAGED', `${path} can't be read`, 'enter the password and the key again');
     }
     throw error;
   }

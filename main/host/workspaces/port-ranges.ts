@@ -29,7 +29,11 @@ export async function findFreePortRange(
     const free = await Promise.all(ports.map((port) => isFree(network, port)));
     if (free.every(Boolean)) return first;
   }
-  throw new ClusterError('NO_FREE_PORTS', 'no range of free ports is left', 'delete a workspace, or name a first port');
+  throw new ClusterError(
+    'NO_FREE_PORTS',
+    'no range of free ports is left',
+    'delete a workspace, or enter a first port',
+  );
 }
 
 async function isFree(network: Network, port: number): Promise<boolean> {

@@ -101,9 +101,9 @@ test('a duplicate gets its own ports; a reset deletes the data but keeps the set
 });
 
 test.each([
-  ['in use while another runs it', 4711],
+  ['in use while another process runs it', 4711],
   // After a crash and reboot, another program may have the same pid. It does not hold the directory's lock.
-  ['free when that one is gone and another program has its process id', null],
+  ['free when its owner has exited and the process id was reused', null],
 ])('a directory created by `up` is listed under its directory name, and is shown as %s', (_what, lockedBy) => {
   const { store, write, runtime } = open({ alive: [4711], lockedBy });
   runtime.disk.makeDirectory(`${root}/mine/highwater`);

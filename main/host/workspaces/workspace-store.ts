@@ -223,7 +223,7 @@ export class WorkspaceStore {
     const { disk, clock } = this.#runtime;
     const throwIfCancelled = (): void => {
       if (this.#isClosed)
-        throw new ClusterError('COPY_ENDED', 'the app ended before the copy was complete', 'copy it again');
+        throw new ClusterError('COPY_ENDED', 'the app quit before the copy was complete', 'copy it again');
     };
     const nodes = listLogDirectories(disk, from);
     try {
@@ -305,7 +305,7 @@ export class WorkspaceStore {
     if (this.isAdopted(id)) {
       throw new ClusterError(
         'WORKSPACE_ELSEWHERE',
-        `${path} was given on the command line and is not deleted from here`,
+        `${path} was given on the command line and cannot be deleted in the app`,
         'reset it here, or remove the directory yourself',
       );
     }

@@ -211,7 +211,7 @@ export class Workspaces implements AppApi {
         return notifyChanged({ id });
       },
       'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
-        this.#requireIdle(id, 'is changed');
+        this.#requireIdle(id, 'change it');
         this.#requireFinishedClone(id);
         const settings = restoreSecretValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
@@ -240,7 +240,7 @@ export class Workspaces implements AppApi {
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
-        if (withData) this.#requireStopped(id, 'is copied with its data');
+        if (withData) this.#requireStopped(id, 'copy it with its data');
         this.#requireFinishedClone(id);
         // Copy the Kafka Connect settings only for an external connection. The duplicate of a local cluster is a
         // different Kafka cluster, to which the original's Connect workers are not connected.
@@ -253,12 +253,12 @@ export class Workspaces implements AppApi {
         if (store.get(id).settings.kind === 'external') {
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
         }
-        this.#requireIdle(id, 'is reset');
+        this.#requireIdle(id, 'reset it');
         this.#requireFinishedClone(id);
         return notifyChanged({ freedBytes: store.reset(id) });
       },
       'workspaces.delete': ({ id }) => {
-        this.#requireIdle(id, 'is deleted');
+        this.#requireIdle(id, 'delete it');
         const preferences = this.#preferenceLocation({ workspace: id });
         store.remove(id);
         this.#preferences.forget(preferences);
@@ -436,7 +436,7 @@ export class Workspaces implements AppApi {
     if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
     const hosted = this.#hosted.get(id);
     if (!hosted?.cluster && hosted?.state !== 'starting') return;
-    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} is running`, `stop it before it ${action}`);
+    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} is running`, `stop it before you ${action}`);
   }
 
   #requireValid(settings: WorkspaceSettings): void {

@@ -112,7 +112,7 @@ test('the connection test names the setting to fix for each failure', async () =
     `does not speak TLS. write ${url}`,
   );
   expect(await describeFailedSteps(createTestRegistryAccess(url, { login: 'none' }))).toContain(
-    'requires a login. choose its login',
+    'requires a login. choose a login method',
   );
   expect(await describeFailedSteps(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
     'check the account and the secret',

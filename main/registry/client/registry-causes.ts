@@ -50,7 +50,7 @@ export async function explainUnreachable(
       return { message, advice: 'a firewall drops the packets, or the address belongs to another network (VPN?)' };
     default: {
       const isClosed = url.protocol === 'http:' && /hang up|ECONNRESET|Parse Error/i.test(message);
-      const advice = isClosed ? `write https://${url.host}` : `check the host name of the ${server}’s address`;
+      const advice = isClosed ? `use https://${url.host}` : `check the host name of the ${server}’s address`;
       return { message, advice };
     }
   }
@@ -84,7 +84,7 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
     const account = user === '' ? 'this login' : user;
     return { message: `${account} may not list subjects`, advice: 'give it access to subjects, or use another login' };
   }
-  if (login === 'none') return { message: 'the registry requires a login', advice: 'choose its login' };
+  if (login === 'none') return { message: 'the registry requires a login', advice: 'choose a login method' };
   const advice = {
     basic:
       'check the account and the secret. Use the registry’s credentials: Confluent Cloud has separate API keys for it',

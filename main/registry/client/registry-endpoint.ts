@@ -105,7 +105,7 @@ export function parseRegistryUrls(text: string, service = schemaRegistry): reado
   throw new ClusterError(
     `BAD_${service.code}_ADDRESS`,
     `the ${service.noun} needs an address`,
-    'write https://host:port',
+    'use https://host:port',
   );
 }
 

@@ -57,7 +57,7 @@ test('Protobuf: matches fields by number', () => {
   const next = 'message Order { optional int64 id = 1; optional string remark = 2; } enum State { NEW = 0; }';
   expect(changes('PROTOBUF', old, next)).toEqual([
     'changed Order.id: optional int32 = 1 → optional int64 = 1',
-    'changed Order.note is called Order.remark now',
+    'changed Order.note was renamed to Order.remark',
     'added State: enum (NEW = 0)',
     'removed Order.cash: bool = 3, in the oneof how',
   ]);

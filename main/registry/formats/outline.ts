@@ -77,7 +77,7 @@ export function diffOutlines(old: readonly OutlineEntry[], next: readonly Outlin
 }
 
 function changed(was: OutlineEntry, is: OutlineEntry): readonly SchemaChange[] {
-  const renamed = was.name === is.name ? [] : [change('changed', `${was.name} is called ${is.name} now`)];
+  const renamed = was.name === is.name ? [] : [change('changed', `${was.name} was renamed to ${is.name}`)];
   if (was.text === is.text) return renamed;
   const isOtherUnit = was.unit !== is.unit && was.unit !== null && is.unit !== null;
   const warning = isOtherUnit

@@ -291,12 +291,12 @@ export class Copier {
    */
   async #betweenWrites(): Promise<void> {
     if (this.#isCrashRequested) {
-      this.#addMark('crashed', 'crashed between its two writes');
+      this.#addMark('crashed', 'crashed between writing and committing');
       throw new Ended();
     }
     if (!this.#isFreezeRequested) return;
     this.#isFreezeRequested = false;
-    this.#addMark('frozen', 'frozen between its two writes');
+    this.#addMark('frozen', 'frozen between writing and committing');
     this.#isFrozen = true;
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#isFrozen = false;

@@ -89,9 +89,9 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'startCopier':
       return `Start a process of ${action.copier}`;
     case 'crashCopier':
-      return `Crash the process of ${action.copier} between its two writes`;
+      return `Crash the process of ${action.copier} between writing and committing`;
     case 'freezeCopier':
-      return `Freeze the process of ${action.copier} between its two writes`;
+      return `Freeze the process of ${action.copier} between writing and committing`;
     case 'thawCopier':
       return `Resume the frozen process of ${action.copier}`;
     case 'disturb':

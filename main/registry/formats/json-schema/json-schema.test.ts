@@ -25,7 +25,7 @@ test.each([
   ['by an anchor in it', { $ref: 'money.json#amount' }, {}],
   ['by a full address', { $ref: 'https://example.org/money.json' }, {}],
   [
-    'within itself, whatever the draft calls the place',
+    'within itself, with the definitions keyword of any draft',
     { $ref: '#/$defs/own' },
     { definitions: { own: { type: 'integer' } } },
   ],

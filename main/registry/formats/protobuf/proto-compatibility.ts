@@ -184,7 +184,7 @@ function newlyExclusive(
     const type = free.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF';
     const names = known.map(({ field }) => field.name).join(', ');
     return [
-      problem(type, `${path}/${name}`, `only one of ${names} is kept now, since they are in the oneof "${name}"`),
+      problem(type, `${path}/${name}`, `${names} can no longer be set together, since they are in the oneof "${name}"`),
     ];
   });
 }

@@ -40,10 +40,10 @@ test.each([
 });
 
 test.each([
-  ['an answer that is not served', { accept: 'text/html' }, 406],
+  ['an unsupported Accept header', { accept: 'text/html' }, 406],
   ['a body that is not JSON', { 'content-type': 'text/plain' }, 415],
   ['a script of a web page', { origin: 'https://example.org' }, 403],
-  ['a page that gave this machine a name of its own', { host: 'evil.example.org:8081' }, 403],
+  ['a foreign Host header (DNS rebinding)', { host: 'evil.example.org:8081' }, 403],
 ])('rejects %s', async (_name, headers, status) => {
   expect(await sendRequest(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
 });

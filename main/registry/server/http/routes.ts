@@ -52,7 +52,7 @@ export async function dispatchRequest(
     const parameters = matchRouteParameters(route, parts);
     return parameters === null ? [] : [{ route, parameters }];
   });
-  if (matching.length === 0) throw new RegistryError('notFound', `there is nothing at ${pathname}`);
+  if (matching.length === 0) throw new RegistryError('notFound', `no endpoint matches ${pathname}`);
   const found = matching.find(({ route }) => route.method === method);
   if (found === undefined) throw new RegistryError('methodNotAllowed', `${pathname} does not support ${method}`);
   const { route, parameters } = found;

@@ -150,7 +150,7 @@ export function updateMode(
     // live schemas, and permanently delete soft-deleted ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
-      const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import beside them`;
+      const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import anyway`;
       throw new RegistryError('notPermitted', message);
     }
     for (const { subject: name, version } of subjects.flatMap((each) => state.versions(each, 'all'))) {

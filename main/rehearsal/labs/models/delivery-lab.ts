@@ -51,7 +51,7 @@ export const deliveryFaults: readonly DeliveryFault[] = [
   {
     name: 'consumer-killed',
     title: 'Consumer killed',
-    story: 'Each copying program crashes between its two writes and is restarted.',
+    story: 'Each copying program crashes between writing and committing and is restarted.',
   },
 ];
 
