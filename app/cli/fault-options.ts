@@ -57,15 +57,17 @@ export const faultKindsHelp = [
 
 /** Returns a kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
 export function faultKindSynopsis(kind: FaultKind): string {
-  const { on, amounts, needsOne } = faultKindDefinition(kind);
+  const { on, amounts, requiresAnyParameter } = faultKindDefinition(kind);
   const kindOptions = Object.values(amounts).map((amount) => {
     // Show signed values as `--option=N`, because a separate negative number would be parsed as another option.
     const isSigned = amount.form === 'number' && amount.least < 0;
     const option = `--${amount.option}${isSigned ? '=' : ' '}${placeholderOf(amount)}`;
-    return amount.otherwise === undefined || needsOne === true ? option : `[${option}]`;
+    return amount.otherwise === undefined || requiresAnyParameter === true ? option : `[${option}]`;
   });
   const target = targetOptionSynopses[on].map((option) => `[${option}]`);
-  return [kindOptions.join(needsOne === true ? ' and/or ' : ' '), ...target].filter((each) => each !== '').join(' ');
+  return [kindOptions.join(requiresAnyParameter === true ? ' and/or ' : ' '), ...target]
+    .filter((each) => each !== '')
+    .join(' ');
 }
 
 /**
@@ -91,9 +93,12 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): FaultKind
 }
 
 export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed: ParsedArguments): Fault {
-  const { amounts, needsOne } = faultKindDefinition(kind);
+  const { amounts, requiresAnyParameter } = faultKindDefinition(kind);
   const kindOptions = Object.entries(amounts);
-  if (needsOne === true && kindOptions.every(([, { option }]) => stringOption(parsed, option) === undefined))
+  if (
+    requiresAnyParameter === true &&
+    kindOptions.every(([, { option }]) => stringOption(parsed, option) === undefined)
+  )
     throw new UsageError(`fault ${kind} needs ${kindOptions.map(([, { option }]) => `--${option}`).join(' or ')}`);
   const values = kindOptions.map(([name, amount]) => [
     name,

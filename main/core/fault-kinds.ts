@@ -62,7 +62,7 @@ type FaultKindRow<F extends Fault> = {
     readonly [Name in keyof FaultParameters<F>]-?: ParameterFor<Exclude<FaultParameters<F>[Name], undefined>>;
   };
   /** If true, the user must give at least one of the fault's optional parameters. */
-  readonly needsOne?: boolean;
+  readonly requiresAnyParameter?: boolean;
   /**
    * Describes the active fault. The text is appended to the name of the broker or link, as in `broker 1 ↔ broker 2
    * cut`.
@@ -208,7 +208,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
       syncMs: ms('sync-ms', 'by', 'the sync delay', { otherwise: 0 }),
       writeMs: ms('write-ms', 'write', 'the write delay', { otherwise: 0 }),
     },
-    needsOne: true,
+    requiresAnyParameter: true,
     state: ({ syncMs, writeMs }) => `slow disk: sync + ${syncMs} ms${writeMs > 0 ? `, write + ${writeMs} ms` : ''}`,
     step: ({ syncMs, writeMs }, { broker }) => {
       const slower = [
@@ -255,7 +255,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
         otherwise: 1,
       },
     },
-    needsOne: true,
+    requiresAnyParameter: true,
     state: ({ offsetMs, rate }) => {
       const offset =
         offsetMs === 0 ? [] : [`${formatRounded(Math.abs(offsetMs) / 1000)} s ${offsetMs < 0 ? 'behind' : 'ahead'}`];
@@ -277,7 +277,7 @@ export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'requests' | 'disk' | 'clock';
   readonly does: string;
   readonly amounts: Readonly<Record<string, FaultParameter>>;
-  readonly needsOne?: boolean;
+  readonly requiresAnyParameter?: boolean;
   state(amounts: unknown): string;
   step(amounts: unknown, words: StepPhrases): string;
 };

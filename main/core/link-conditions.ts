@@ -78,28 +78,28 @@ export function linkConditionToFaults(link: LinkCondition): readonly LinkFaultPa
 
 type LinkKind = NetworkFault['kind'];
 type Effect<K extends LinkKind> = {
-  lay(link: LinkCondition, fault: FaultOf<K>, sinceMonotonicMs: number): LinkCondition;
+  apply(link: LinkCondition, fault: FaultOf<K>, sinceMonotonicMs: number): LinkCondition;
   read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof FaultTarget>[];
 };
 
 /**
- * Two conversions for each kind of network fault. `lay` adds the fault to a link condition. `read` extracts the fault's
- * parameters from a link condition.
+ * Two conversions for each kind of network fault. `apply` adds the fault to a link condition. `read` extracts the
+ * fault's parameters from a link condition.
  */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {
-    lay: (link) => ({ ...link, isCut: true }),
+    apply: (link) => ({ ...link, isCut: true }),
     read: ({ isCut }) => (isCut ? [{}] : []),
   },
   flap: {
-    lay: (link, { everyMs }, sinceMonotonicMs) => ({
+    apply: (link, { everyMs }, sinceMonotonicMs) => ({
       ...link,
       flapping: [...link.flapping, { everyMs, sinceMonotonicMs }],
     }),
     read: ({ flapping }) => flapping.map(({ everyMs }) => ({ everyMs })),
   },
   delay: {
-    lay: (link, { delayMs, jitterMs }) => ({
+    apply: (link, { delayMs, jitterMs }) => ({
       ...link,
       delayMs: link.delayMs + delayMs,
       jitterMs: link.jitterMs + jitterMs,
@@ -107,11 +107,11 @@ const effects: { readonly [K in LinkKind]: Effect<K> } = {
     read: ({ delayMs, jitterMs }) => (delayMs > 0 || jitterMs > 0 ? [{ delayMs, jitterMs }] : []),
   },
   loss: {
-    lay: (link, { share }) => ({ ...link, loss: 1 - (1 - link.loss) * (1 - share) }),
+    apply: (link, { share }) => ({ ...link, loss: 1 - (1 - link.loss) * (1 - share) }),
     read: ({ loss }) => (loss > 0 ? [{ share: loss }] : []),
   },
   bandwidth: {
-    lay: (link, { bytesPerSecond }) => ({
+    apply: (link, { bytesPerSecond }) => ({
       ...link,
       bytesPerSecond: Math.min(link.bytesPerSecond ?? Infinity, bytesPerSecond),
     }),
@@ -121,6 +121,6 @@ const effects: { readonly [K in LinkKind]: Effect<K> } = {
 const linkKinds = Object.keys(effects) as readonly LinkKind[];
 
 function withFault(link: LinkCondition, fault: NetworkFault, sinceMonotonicMs: number): LinkCondition {
-  const { lay } = effects[fault.kind] as Effect<LinkKind>;
-  return lay(link, fault, sinceMonotonicMs);
+  const { apply } = effects[fault.kind] as Effect<LinkKind>;
+  return apply(link, fault, sinceMonotonicMs);
 }

@@ -12,7 +12,9 @@ export function mergeRecordsByTimestamp<Item extends TimedRecord>(records: reado
   const placed = records.map((record) => {
     const sortTimestamp = Math.max(record.timestamp, highest.get(record.partition) ?? -Infinity);
     highest.set(record.partition, sortTimestamp);
-    return { place: sortTimestamp, record };
+    return { sortTimestamp, record };
   });
-  return highest.size <= 1 ? records : placed.sort((a, b) => a.place - b.place).map(({ record }) => record);
+  return highest.size <= 1
+    ? records
+    : placed.sort((a, b) => a.sortTimestamp - b.sortTimestamp).map(({ record }) => record);
 }

@@ -22,7 +22,10 @@ function after(before: readonly PartitionPlacement[], moves: readonly PartitionP
 function counts(partitions: readonly PartitionPlacement[], ids: readonly number[]) {
   const of = (wanted: (replicas: readonly number[], id: number) => boolean) =>
     ids.map((id) => partitions.filter(({ replicas }) => wanted(replicas, id)).length);
-  return { replicas: of((replicas, id) => replicas.includes(id)), firsts: of((replicas, id) => replicas[0] === id) };
+  return {
+    replicas: of((replicas, id) => replicas.includes(id)),
+    preferredLeaderships: of((replicas, id) => replicas[0] === id),
+  };
 }
 
 describe('planBrokerAddition', () => {
@@ -31,14 +34,14 @@ describe('planBrokerAddition', () => {
     const moves = planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3]));
     expect(moves).toHaveLength(12);
     const result = after(before, moves);
-    expect(counts(result, [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 12], firsts: [4, 4, 4, 4] });
+    expect(counts(result, [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 12], preferredLeaderships: [4, 4, 4, 4] });
     expect(result.every(({ replicas }) => new Set(replicas).size === 3)).toBe(true);
   });
 
   test('gives the new broker its share across many small topics', () => {
     const before = Array.from({ length: 40 }, (_, index) => topic(`t${index}`, 1, [1, 2, 3])).flat();
     const result = after(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
-    expect(counts(result, [4])).toEqual({ replicas: [30], firsts: [10] });
+    expect(counts(result, [4])).toEqual({ replicas: [30], preferredLeaderships: [10] });
   });
 
   test('plans no moves for a broker that already has its share', () => {
@@ -61,7 +64,10 @@ describe('planBrokerRemoval', () => {
     const before = topic('orders', 12, [1, 2, 3, 4]);
     const { moves, stuck } = planBrokerRemoval(before, 4, brokers([1, 2, 3]));
     expect(stuck).toEqual([]);
-    expect(counts(after(before, moves), [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 0], firsts: [4, 4, 4, 0] });
+    expect(counts(after(before, moves), [1, 2, 3, 4])).toEqual({
+      replicas: [12, 12, 12, 0],
+      preferredLeaderships: [4, 4, 4, 0],
+    });
   });
 
   test('reports partitions that cannot move off the leaving broker', () => {

@@ -10,7 +10,7 @@ export type PartitionPlacement = {
 };
 export type BrokerWithRack = { readonly id: number; readonly rack: string | null };
 
-/** Counts each broker's replicas, and the partitions for which it is the preferred leader (called `firsts` here). */
+/** Counts each broker's replicas, and the partitions for which it is the preferred leader. */
 export class BrokerReplicaCounts {
   readonly #replicas = new Map<number, number>();
   readonly #preferredLeaderCounts = new Map<number, number>();
@@ -25,7 +25,7 @@ export class BrokerReplicaCounts {
     return this.#replicas.get(id) ?? 0;
   }
 
-  firsts(id: number): number {
+  preferredLeaderships(id: number): number {
     return this.#preferredLeaderCounts.get(id) ?? 0;
   }
 
@@ -34,8 +34,8 @@ export class BrokerReplicaCounts {
    * (`replicaIndex` is 0), the number of preferred leaderships takes precedence.
    */
   compare(a: number, b: number, replicaIndex: number): number {
-    const firsts = replicaIndex === 0 ? this.firsts(a) - this.firsts(b) : 0;
-    return firsts || this.replicas(a) - this.replicas(b) || a - b;
+    const preferredLeaderships = replicaIndex === 0 ? this.preferredLeaderships(a) - this.preferredLeaderships(b) : 0;
+    return preferredLeaderships || this.replicas(a) - this.replicas(b) || a - b;
   }
 
   add(id: number, replicaIndex: number): void {
@@ -47,14 +47,14 @@ export class BrokerReplicaCounts {
     this.#count(to, replicaIndex, 1);
   }
 
-  swapFirst(from: number, to: number): void {
-    this.#preferredLeaderCounts.set(from, this.firsts(from) - 1);
-    this.#preferredLeaderCounts.set(to, this.firsts(to) + 1);
+  movePreferredLeadership(from: number, to: number): void {
+    this.#preferredLeaderCounts.set(from, this.preferredLeaderships(from) - 1);
+    this.#preferredLeaderCounts.set(to, this.preferredLeaderships(to) + 1);
   }
 
   #count(id: number, replicaIndex: number, change: number): void {
     this.#replicas.set(id, this.replicas(id) + change);
-    if (replicaIndex === 0) this.#preferredLeaderCounts.set(id, this.firsts(id) + change);
+    if (replicaIndex === 0) this.#preferredLeaderCounts.set(id, this.preferredLeaderships(id) + change);
   }
 }
 
@@ -100,9 +100,9 @@ export function balancePreferredLeader(
 ): readonly number[] {
   const [first, ...others] = replicas;
   if (replicaIndex > 0 || first === undefined) return replicas;
-  const [least = first] = others.toSorted((a, b) => loads.firsts(a) - loads.firsts(b));
-  if (loads.firsts(least) + 1 >= loads.firsts(first)) return replicas;
-  loads.swapFirst(first, least);
+  const [least = first] = others.toSorted((a, b) => loads.preferredLeaderships(a) - loads.preferredLeaderships(b));
+  if (loads.preferredLeaderships(least) + 1 >= loads.preferredLeaderships(first)) return replicas;
+  loads.movePreferredLeadership(first, least);
   return [least, ...others.map((id) => (id === least ? first : id))];
 }
 
@@ -120,25 +120,25 @@ export function planBrokerAddition(
   const moves: PartitionPlacement[] = [];
   // Compute the new broker's share from running totals, so that the fraction lost to rounding in one topic is carried
   // over to the next.
-  const total = { replicas: 0, firsts: 0 };
-  const given = { replicas: 0, firsts: 0 };
+  const total = { replicas: 0, preferredLeaderships: 0 };
+  const given = { replicas: 0, preferredLeaderships: 0 };
   for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {
-    total.firsts += ofTopic.length;
+    total.preferredLeaderships += ofTopic.length;
     total.replicas += ofTopic.reduce((sum, { replicas }) => sum + replicas.length, 0);
     for (const { replicas } of ofTopic) if (replicas.includes(joining.id)) given.replicas++;
-    for (const { replicas } of ofTopic) if (replicas[0] === joining.id) given.firsts++;
+    for (const { replicas } of ofTopic) if (replicas[0] === joining.id) given.preferredLeaderships++;
     const free = ofTopic.filter(({ replicas }) => !replicas.includes(joining.id));
     while (given.replicas < Math.floor(total.replicas / brokers.length)) {
-      const isFirst = given.firsts < Math.floor(total.firsts / brokers.length);
+      const isFirst = given.preferredLeaderships < Math.floor(total.preferredLeaderships / brokers.length);
       const choice = chooseDonor(free, joining, brokers, loads, isFirst);
       if (choice === null) break;
-      const { index, place: replicaIndex } = choice;
+      const { index, replicaIndex } = choice;
       const [partition] = free.splice(index, 1);
       const donor = partition?.replicas[replicaIndex];
       if (partition === undefined || donor === undefined) break;
       loads.move(donor, joining.id, replicaIndex);
       given.replicas++;
-      if (replicaIndex === 0) given.firsts++;
+      if (replicaIndex === 0) given.preferredLeaderships++;
       moves.push({ ...partition, replicas: partition.replicas.with(replicaIndex, joining.id) });
     }
   }
@@ -155,14 +155,13 @@ function chooseDonor(
   brokers: readonly BrokerWithRack[],
   loads: BrokerReplicaCounts,
   isFirst: boolean,
-): { readonly index: number; readonly place: number } | null {
-  let best: { readonly index: number; readonly place: number; readonly donor: number } | null = null;
+): { readonly index: number; readonly replicaIndex: number } | null {
+  let best: { readonly index: number; readonly replicaIndex: number; readonly donor: number } | null = null;
   for (const [index, { replicas }] of partitions.entries()) {
     for (const [replicaIndex, donor] of replicas.entries()) {
       if ((replicaIndex === 0) !== isFirst) continue;
       if (!canMoveReplica(replicas, brokerOf(brokers, donor), joining, brokers)) continue;
-      if (best === null || loads.compare(donor, best.donor, replicaIndex) > 0)
-        best = { index, place: replicaIndex, donor };
+      if (best === null || loads.compare(donor, best.donor, replicaIndex) > 0) best = { index, replicaIndex, donor };
     }
   }
   return best;

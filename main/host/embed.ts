@@ -304,7 +304,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clearFaults: () => supervisor.clearFaults(),
     powerLoss: (brokerId, how) => supervisor.powerLoss(brokerId, how),
     runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
-    probe: async (requested) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(requested)),
+    probe: async (requested) => runProbeOnExistingCluster(engine.drillEnvironment(''), probeSettings(requested)),
     view: () => engine.view(),
     stop: () => engine.stop(),
     [Symbol.asyncDispose]: () => engine.stop(),

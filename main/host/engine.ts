@@ -174,7 +174,7 @@ export class Engine implements HostedCluster {
       runtime,
       catalogDirectory: catalogDirectoryOf(brokerScript),
       runsDirectory: this.directory.file('drills'),
-      world: () => this.drillWorld(sharedDrillPrefix),
+      world: () => this.drillEnvironment(sharedDrillPrefix),
       probesDirectory: this.directory.file('probes'),
       openCluster,
       push: (progress) => this.#pushes.push('drill.progress', progress),
@@ -245,7 +245,7 @@ export class Engine implements HostedCluster {
       await engine.stop();
       throw error;
     }
-    return { world: engine.drillWorld(''), close: () => engine.stop() };
+    return { world: engine.drillEnvironment(''), close: () => engine.stop() };
   }
 
   /** Starts all brokers, and resolves when every broker lists all brokers in its metadata. */
@@ -382,7 +382,7 @@ export class Engine implements HostedCluster {
    * Exposes this cluster to a drill. `prefix` is prepended to the drill's topic and group names, to keep them apart
    * from the user's.
    */
-  drillWorld(prefix: string): DrillEnvironment {
+  drillEnvironment(prefix: string): DrillEnvironment {
     const { supervisor } = this;
     return {
       runtime: this.#runtime,

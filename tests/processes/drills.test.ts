@@ -381,7 +381,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   await engine.start();
   const { supervisor } = engine;
   const runtime = nodeRuntime();
-  const client = new ClusterClient({ runtime, bootstrap: engine.drillWorld('').bootstrap, clientId: 'test' });
+  const client = new ClusterClient({ runtime, bootstrap: engine.drillEnvironment('').bootstrap, clientId: 'test' });
   cleanUps.push(() => client.close());
   const { brokerId, serving } = await supervisor.addBroker(null);
   await serving;

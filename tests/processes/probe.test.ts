@@ -100,7 +100,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   let run: ProbeRun | null = null;
   let tried = 0;
   const command = ['node', service, '{bootstrap}', 'writes-first'];
-  await runProbeOnExistingCluster(engine.drillWorld(''), {
+  await runProbeOnExistingCluster(engine.drillEnvironment(''), {
     plan: createProgramPlan('program', { command, from: 'orders', to: 'invoices' }),
     promise: 'at-least-once',
     forMs: 60_000,

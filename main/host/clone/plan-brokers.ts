@@ -17,7 +17,7 @@ export type PlannedBrokers = {
   readonly brokers: readonly CloneBroker[];
   readonly isReduced: boolean;
   /** Maps a partition's replicas in the source to broker ids of the clone. */
-  readonly place: (topic: string, replicas: readonly number[]) => readonly number[];
+  readonly mapReplicas: (topic: string, replicas: readonly number[]) => readonly number[];
 };
 
 const defaultVoterCount = 3;
@@ -37,7 +37,7 @@ export function planBrokers(
   return {
     brokers: withVoters(shape, kept, choices.addsControllers, notes),
     isReduced: dropped.length > 0,
-    place: createPlacer(shape.brokers, kept, choices.keptBrokerIds, notes),
+    mapReplicas: createPlacer(shape.brokers, kept, choices.keptBrokerIds, notes),
   };
 }
 
@@ -69,7 +69,7 @@ function createPlacer(
   kept: readonly ShapeBroker[],
   unchangedIds: readonly number[],
   notes: CloneNotes,
-): PlannedBrokers['place'] {
+): PlannedBrokers['mapReplicas'] {
   const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
   const keptIds = new Set(kept.map(({ id }) => id));
   // The brokers in `unchangedIds` receive no extra replicas, because they must host exactly what they host in the

@@ -42,7 +42,7 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const placed = selected.map((source): TopicWithAssignment => ({
     source,
     replicaAssignment: source.partitions.map((partition) =>
-      plannedBrokers.place(source.name, targetReplicas(partition)),
+      plannedBrokers.mapReplicas(source.name, targetReplicas(partition)),
     ),
   }));
   const internal = placed.filter(({ source }) => isInternalOrSchemasTopic(source.name));

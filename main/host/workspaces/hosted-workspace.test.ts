@@ -30,7 +30,7 @@ function host() {
 
 test('a subscription is reconnected when the workspace’s cluster restarts', async () => {
   const { workspace, cluster, log } = host();
-  const end = workspace.follow((api) => api.subscribe('cluster.delta', () => undefined));
+  const end = workspace.subscribe((api) => api.subscribe('cluster.delta', () => undefined));
   await workspace.start(() => Promise.resolve(cluster('the first')));
   await workspace.stop();
   await workspace.start(() => Promise.resolve(cluster('the second')));

@@ -53,7 +53,7 @@ export class HostedWorkspace {
   }
 
   /** Subscribes now, and again whenever the workspace gets a new cluster. Returns a function that unsubscribes. */
-  follow(subscribe: Subscribe): () => void {
+  subscribe(subscribe: Subscribe): () => void {
     this.#subscriptions.set(subscribe, this.#cluster === null ? null : subscribe(this.#cluster.api()));
     return () => {
       this.#subscriptions.get(subscribe)?.();

@@ -42,7 +42,7 @@ export class SharedRegistries {
    * Copies a connection's registry settings and secrets to the other connections that share the registry. An open
    * connection uses the new settings after it reconnects.
    */
-  async follow(id: string): Promise<void> {
+  async propagate(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry?.name === undefined) return;
     const registrySecrets = pickRegistrySecrets(this.#store.secretsOf(id));
@@ -58,7 +58,7 @@ export class SharedRegistries {
    * settings or secrets, the imported registry loses its name and is not shared. This prevents an import from reading
    * or overwriting the secrets of other connections.
    */
-  imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
+  prepareImport(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;
     if (registry?.name === undefined) return file;
     const [other] = this.#connectionsSharing(registry.name, null);

@@ -182,7 +182,7 @@ export class Workspaces implements AppApi {
     receive: (payload: PushPayloads[Name]) => void,
   ): () => void {
     if (channel === 'workspaces.changed') return this.#pushes.subscribe(channel, receive);
-    return this.#workspace(workspace ?? this.homeId).follow((api) =>
+    return this.#workspace(workspace ?? this.homeId).subscribe((api) =>
       api.subscribe<ClusterChannel>(channel, receive as (payload: PushPayloads[ClusterChannel]) => void),
     );
   }
@@ -207,7 +207,7 @@ export class Workspaces implements AppApi {
         const secrets =
           settings.kind === 'external' ? this.#secretsFor(null, settings, file.secrets ?? {}, true) : undefined;
         const id = await store.create({ ...file, settings, secrets });
-        await this.#registries.follow(id);
+        await this.#registries.propagate(id);
         return notifyChanged({ id });
       },
       'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
@@ -217,7 +217,7 @@ export class Workspaces implements AppApi {
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
         await store.update(id, { name, settings, secrets });
-        await this.#registries.follow(id);
+        await this.#registries.propagate(id);
         return notifyChanged(null);
       },
       'workspaces.setConnect': (input) => {
@@ -331,7 +331,7 @@ export class Workspaces implements AppApi {
     this.#requireValid(file.settings);
     if (file.settings.kind === 'external') {
       const { settings } = file;
-      return this.#store.create({ ...this.#registries.imported({ ...file, settings }), name: wanted });
+      return this.#store.create({ ...this.#registries.prepareImport({ ...file, settings }), name: wanted });
     }
     const { settings } = file;
     return this.#store.create({ name: wanted, settings }).catch((error: unknown) => {

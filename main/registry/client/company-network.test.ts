@@ -91,7 +91,7 @@ test('connects to an https:// proxy over TLS', async () => {
 });
 
 test('sends plain HTTP to HTTP_PROXY with the full URL', async () => {
-  const { url, asked } = await startTestRegistry();
+  const { url, requests } = await startTestRegistry();
   const forwarded: string[] = [];
   const proxy = await serveJson((request) => {
     forwarded.push(`${request.headers.host} ${request.url}`);
@@ -100,5 +100,5 @@ test('sends plain HTTP to HTTP_PROXY with the full URL', async () => {
   vi.stubEnv('HTTP_PROXY', proxy);
   await list(url);
   expect(forwarded).toContain(`${new URL(url).host} ${url}/config`);
-  expect(asked).toEqual([]);
+  expect(requests).toEqual([]);
 });

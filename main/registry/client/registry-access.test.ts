@@ -19,7 +19,7 @@ type ReceivedRequest = {
 };
 
 async function serve(
-  answer: (asked: ReceivedRequest) => { readonly status: number; readonly body: string },
+  answer: (request: ReceivedRequest) => { readonly status: number; readonly body: string },
 ): Promise<string> {
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];

@@ -28,7 +28,7 @@ type Options = {
 const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;
 
 export async function startTestRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
-  const asked: string[] = [];
+  const requests: string[] = [];
   const { routes } = createInMemoryRegistry('shop', 1000);
   const requireLogin = (header: string | undefined) =>
     logins.includes(header ?? '')
@@ -36,13 +36,13 @@ export async function startTestRegistry({ unknown, secret, tls, logins = [basic,
       : Promise.reject(new RegistryError('unauthorized', 'who are you?'));
   const serverOptions = { host: '127.0.0.1', port: 0, requireLogin, ...(tls === undefined ? {} : { tls }) };
   const server = await startHttpServer(serverOptions, (request) => {
-    asked.push(`${request.method} ${request.url}`);
+    requests.push(`${request.method} ${request.url}`);
     if (unknown?.test(request.url) === true) throw new RegistryError('notFound', 'HTTP 404 Not Found');
     if (secret?.test(request.url) === true) throw new RegistryError('forbidden', 'not for you');
     return dispatchRequest(routes, request);
   });
   servers.push(server);
-  return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, asked, stop: server.close };
+  return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, requests, stop: server.close };
 }
 
 export function createTestRegistryAccess(

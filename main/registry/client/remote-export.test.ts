@@ -7,7 +7,7 @@ afterEach(stopTestRegistries);
 const record = (name: string, type: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'a', type }] });
 
 test('an export includes referenced and soft-deleted subjects, reports unreadable ones, and sends only GET requests', async () => {
-  const { url, asked } = await startTestRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
+  const { url, requests } = await startTestRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
   const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   for (const subject of ['part', 'skipped', 'deleted', 'denied']) {
     await registry['schemas.register']({ subject, kind: 'AVRO', text: record(subject, 'int'), references: [] });
@@ -16,7 +16,7 @@ test('an export includes referenced and soft-deleted subjects, reports unreadabl
   await registry['schemas.register']({ subject: 'whole', kind: 'AVRO', text: record('whole', 'part'), references });
   await registry['schemas.setLevel']({ subject: 'whole', level: 'FULL' });
   await registry['schemas.delete']({ subject: 'deleted' });
-  asked.length = 0;
+  requests.length = 0;
 
   expect(await registry['schemas.export']({ except: ['part', 'skipped'] })).toMatchObject({
     level: 'BACKWARD',
@@ -27,7 +27,7 @@ test('an export includes referenced and soft-deleted subjects, reports unreadabl
     ],
     unread: [{ subject: 'denied' }],
   });
-  expect(asked.filter((request) => !request.startsWith('GET '))).toEqual([]);
+  expect(requests.filter((request) => !request.startsWith('GET '))).toEqual([]);
 });
 
 test('an export fails if the subjects cannot be listed', async () => {

@@ -13,7 +13,7 @@ const note = { name: 'note', type: 'string' };
 const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
 
 test('registers, checks, lists, reads and deletes schemas, and describes their changes', async () => {
-  const { url, asked } = await startTestRegistry();
+  const { url, requests } = await startTestRegistry();
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
   expect(await handlers['schemas.check'](sent('orders-value', avro(id)))).toMatchObject({
@@ -42,9 +42,9 @@ test('registers, checks, lists, reads and deletes schemas, and describes their c
   expect(await handlers['schemas.byIds']({ ids: [2, 99] })).toMatchObject([
     { id: 2, kind: 'AVRO', subject: 'orders-value', version: 2 },
   ]);
-  const before = asked.length;
+  const before = requests.length;
   await handlers['schemas.byIds']({ ids: [2] });
-  expect(asked).toHaveLength(before);
+  expect(requests).toHaveLength(before);
   await handlers['schemas.delete']({ subject: 'orders-value' });
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 });

@@ -34,12 +34,12 @@ test('lists, opens and decodes schemas with credentials that may read only subje
 });
 
 test('opens a subject with 45 versions in at most ten requests, and loads an old version on demand', async () => {
-  const { url, asked } = await startTestRegistry();
+  const { url, requests } = await startTestRegistry();
   const { handlers } = open(url);
   for (let count = 1; count <= 45; count++) await handlers['schemas.register'](record('orders-value', count));
-  asked.length = 0;
+  requests.length = 0;
   const { numbers, versions } = await handlers['schemas.subject']({ subject: 'orders-value' });
-  expect(asked.length).toBeLessThanOrEqual(10);
+  expect(requests.length).toBeLessThanOrEqual(10);
   expect(numbers).toHaveLength(45);
   expect(versions[0]).toMatchObject({ version: 45, changes: [{ kind: 'added' }] });
   const old = await handlers['schemas.subject']({ subject: 'orders-value', version: 7 });
@@ -73,10 +73,10 @@ test('looks an id up again once its cached schema has expired', async () => {
 });
 
 test('sends at most 25 requests per second after a burst of 25', async () => {
-  const { url, asked } = await startTestRegistry();
+  const { url, requests } = await startTestRegistry();
   const { handlers, clock } = open(url);
   await handlers['schemas.byIds']({ ids: Array.from({ length: 100 }, (_, index) => index + 1) });
-  expect(asked).toHaveLength(100);
+  expect(requests).toHaveLength(100);
   expect(clock.monotonicMs()).toBe(3000);
 });
 

@@ -30,7 +30,7 @@ function guarded(schema: ParsedSchema): ParsedSchema {
     canonical: schema.canonical,
     normalized: () => rejectOnStackOverflow(() => schema.normalized()),
     formatted: (format) => rejectOnStackOverflow(() => schema.formatted(format)),
-    meaning: () => rejectOnStackOverflow(() => schema.meaning()),
+    comparisonKey: () => rejectOnStackOverflow(() => schema.comparisonKey()),
     standalone: () => rejectOnStackOverflow(() => schema.standalone()),
     outline: () => rejectOnStackOverflow(() => schema.outline()),
     incompatibilities: (writer, isLenient) =>

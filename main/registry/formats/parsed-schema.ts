@@ -46,7 +46,7 @@ export type ParsedSchema = {
    * Returns a comparison key. Two schemas have the same key if Confluent's registry treats them as the same, even if
    * their canonical texts differ.
    */
-  meaning(): string;
+  comparisonKey(): string;
   /** Returns a text that includes all references, for decoding and encoding messages. */
   standalone(): string;
   /** Returns a flat list of the schema's fields. */

@@ -33,7 +33,7 @@ export async function importSchemas(
   const registry = new LogBackedRegistry(client, clock);
   try {
     await registry.open();
-    for (const records of inBatches(all)) await registry.write(() => ({ records, answer: null }));
+    for (const records of inBatches(all)) await registry.write(() => ({ records, result: null }));
   } finally {
     await registry.close();
   }

@@ -12,13 +12,13 @@ export function createInMemoryRegistry(clusterId: string, writtenMs: number) {
   const routes = createRegistryRoutes(
     registry,
     (decide) => {
-      const { records, answer } = decide();
+      const { records, result } = decide();
       for (const text of records.map(serializeRegistryRecord)) {
         log.push(text);
         const record = parseRegistryRecord(text);
         if (record !== null) registry.state.apply(record, writtenMs);
       }
-      return Promise.resolve(answer);
+      return Promise.resolve(result);
     },
     () => clusterId,
   );

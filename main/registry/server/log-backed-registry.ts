@@ -43,9 +43,9 @@ export class LogBackedRegistry {
     const written = this.#last.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
       if (hasTimedOut) return null;
-      const { records, answer: result } = decide();
+      const { records, result: result } = decide();
       if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
-      return { answer: result };
+      return { result: result };
     });
     this.#last = written.catch(() => undefined);
     return new Promise((resolve, reject) => {
@@ -54,7 +54,7 @@ export class LogBackedRegistry {
         const message = 'the cluster did not confirm the change in time. It may still be written: retry the request';
         reject(new RegistryError('storeTimedOut', message));
       });
-      written.then((done) => done !== null && resolve(done.answer), reject).finally(() => timer.cancel());
+      written.then((done) => done !== null && resolve(done.result), reject).finally(() => timer.cancel());
     });
   }
 

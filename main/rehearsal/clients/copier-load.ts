@@ -37,7 +37,7 @@ export class CopierLoad {
   /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
   /** The copies of each input record. Empty until `countCopies` has run. */
-  fates: readonly InputRecordCopies[] = [];
+  copiesByInput: readonly InputRecordCopies[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
     this.#options = options;
@@ -94,7 +94,7 @@ export class CopierLoad {
   }
 
   /** The newest process that is neither ended nor frozen, or null. */
-  get working(): Copier | null {
+  get activeProcess(): Copier | null {
     return this.#processes.findLast((each) => !each.isEnded && !each.isFrozen) ?? null;
   }
 
@@ -105,12 +105,12 @@ export class CopierLoad {
   /** Ensures that a process is running to copy the remaining records before the final count. */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();
-    if (this.working === null) this.startProcess();
-    this.working?.beginDrain();
+    if (this.activeProcess === null) this.startProcess();
+    this.activeProcess?.beginDrain();
   }
 
   get isDrained(): boolean {
-    return this.working?.isDrained === true;
+    return this.activeProcess?.isDrained === true;
   }
 
   async stop(): Promise<void> {
@@ -146,14 +146,14 @@ export class CopierLoad {
       positions = [...page.positions];
       ({ atEnd } = page);
     }
-    this.fates = inputs
+    this.copiesByInput = inputs
       .filter(({ topic }) => topic === from)
       .flatMap(({ partition, records }) =>
         records.map(({ offset }) => ({ partition, offset, copies: found.get(`${partition} ${offset}`) ?? [] })),
       );
-    const copies = this.fates.reduce((sum, fate) => sum + fate.copies.length, 0);
-    const lost = this.fates.filter((fate) => fate.copies.length === 0).length;
-    const duplicated = copies - (this.fates.length - lost);
+    const copies = this.copiesByInput.reduce((sum, input) => sum + input.copies.length, 0);
+    const lost = this.copiesByInput.filter((input) => input.copies.length === 0).length;
+    const duplicated = copies - (this.copiesByInput.length - lost);
     this.count = { copies, lost, duplicated };
   }
 }

@@ -85,7 +85,7 @@ export class GroupLoad {
   readonly #unowned = new Set<number>();
   /**
    * The number of generations that the group needed to form, which do not count as rebalances. Null until
-   * `countFromNow` sets it.
+   * `markFormed` sets it.
    */
   #generationsAtFormation: number | null = null;
 
@@ -118,7 +118,7 @@ export class GroupLoad {
    * Marks the group as formed, so that its statistics on rebalances and unassigned partitions count only from now on.
    * Only the first call has an effect.
    */
-  countFromNow(): void {
+  markFormed(): void {
     if (this.#generationsAtFormation !== null) return;
     this.#generationsAtFormation = Math.max(1, this.#generations.size);
     this.#partitionsMoved = 0;

@@ -59,7 +59,7 @@ it('sends to the new leader as soon as metadata names it, ignoring any pending b
   await world.runFor(850);
   elect(2, 4);
   await world.runUntil(() => second.log.length > 0, 5000);
-  const requestedAtMs = second.metadataAskedAtMs.filter((atMs) => atMs >= killedAtMs);
+  const requestedAtMs = second.metadataRequestedAtMs.filter((atMs) => atMs >= killedAtMs);
   const learnt = events.find((event) => event.type === 'refreshed' && event.isNew);
   const decidedMs = second.log[0]?.atMs ?? 0;
   // The first batch reaches the new leader within one round trip, without waiting for any backoff.

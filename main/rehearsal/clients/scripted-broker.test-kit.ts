@@ -41,7 +41,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
   const leader = options.leader ?? (() => ({ leaderId: node, leaderEpoch: 3 }));
   const arrived: ArrivedBatch[] = [];
   const log: ArrivedBatch[] = [];
-  const metadataAskedAtMs: number[] = [];
+  const metadataRequestedAtMs: number[] = [];
   const { clock, network } = world.runtimeFor(node);
   const server: RpcServer = new RpcServer({
     clock,
@@ -59,7 +59,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
         }),
       ),
       route(metadataApi, {}, () => {
-        metadataAskedAtMs.push(world.nowMs);
+        metadataRequestedAtMs.push(world.nowMs);
         const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, ...leader() }));
         return {
           brokers: nodes.map((nodeId) => ({ nodeId, ...addressOf(nodeId) })),
@@ -84,7 +84,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
     ],
   });
   await world.settle(server.listen());
-  return { arrived, log, metadataAskedAtMs };
+  return { arrived, log, metadataRequestedAtMs };
 }
 
 function read(partition: number, records: Buffer, atMs: number): ArrivedBatch {

@@ -166,7 +166,7 @@ class HistoryCheck {
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
       // The record exists, but not at its acknowledged offset. That is allowed if it was written twice and Kafka
       // permits the loss of the acknowledged copy.
-      if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'broken-promise') return;
+      if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'violation') return;
       const storedOffsets = copies.map((copy) => copy.offset).join(', ');
       this.#violation(
         'moved',
@@ -209,9 +209,9 @@ class HistoryCheck {
   #countIfExcused(event: HistoryEventOfType<'acknowledged'>): boolean {
     const verdict = this.#classifyLossOf(event);
     if (verdict === 'no-disk-left') this.#counts.lostExcused++;
-    if (verdict === 'given-up') this.#counts.lostGivenUp++;
+    if (verdict === 'kip-966') this.#counts.lostGivenUp++;
     if (verdict === 'unclean-election') this.#counts.lostToUnclean++;
-    return verdict !== 'broken-promise';
+    return verdict !== 'violation';
   }
 
   /**

@@ -22,11 +22,11 @@ type GuaranteedWrite = {
 
 export type LossClassification =
   /** The loss violates Kafka's guarantees. */
-  | 'broken-promise'
+  | 'violation'
   /** Every in-sync replica that held the record lost its unsynced data. */
   | 'no-disk-left'
   /** A disk still held the record, but all in-sync replicas shut down uncleanly and an unclean election followed. */
-  | 'given-up'
+  | 'kip-966'
   /** The topic allows unclean elections, and one took place. */
   | 'unclean-election';
 
@@ -34,25 +34,25 @@ type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncl
 type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
 
 export function isLossPermitted(write: GuaranteedWrite, facts: Facts): boolean {
-  return classifyLoss(write, facts) !== 'broken-promise';
+  return classifyLoss(write, facts) !== 'violation';
 }
 
 export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassification {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
-  if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'broken-promise';
+  if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'violation';
   const ofTopic = facts.inSync.filter((fact) => fact.topic === write.topic);
   const partition = write.partition ?? ofTopic[0]?.partition;
   const own = ofTopic.filter((fact) => fact.partition === partition);
   const isrAtWrite = own.findLast((fact) => fact.atMs <= write.atMs) ?? own[0];
-  if (isrAtWrite === undefined) return 'broken-promise';
+  if (isrAtWrite === undefined) return 'violation';
   const later = own.filter((fact) => fact.atMs > write.atMs);
   const { leaderEpoch = null } = write;
   const newer = leaderEpoch === null ? later : own.filter((fact) => (fact.leaderEpoch ?? -1) > leaderEpoch);
   if (uncleanTopics.includes(write.topic) && newer.some((fact) => fact.isUnclean === true)) return 'unclean-election';
   const areComplete = facts.uncleanEnds !== undefined;
   if (areAllDisksLost(isrAtWrite, inOrder(write, later, diskLosses), areComplete)) return 'no-disk-left';
-  if (areComplete && isPermittedByKip966(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'given-up';
-  return 'broken-promise';
+  if (areComplete && isPermittedByKip966(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'kip-966';
+  return 'violation';
 }
 
 /** Whether any partition of the topic could at some time have lost records in a way that Kafka permits. */

@@ -177,7 +177,7 @@ async function actOnCopier(
   clients: DrillClients,
 ): Promise<string> {
   const load = clients.copiers.get(name);
-  const process = kind === 'thawCopier' ? load?.frozen : load?.working;
+  const process = kind === 'thawCopier' ? load?.frozen : load?.activeProcess;
   if (!process)
     throw new ClusterError('NO_PROCESS', `${name} has no ${kind === 'thawCopier' ? 'frozen' : 'running'} process`);
   if (kind === 'crashCopier') await process.crash();

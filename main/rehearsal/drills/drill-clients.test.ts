@@ -47,7 +47,7 @@ test('a copier stops although it cannot write to its output topic', async () => 
   await world.runUntil(() => clients.marks.some(({ text }) => text.startsWith('Produce: ')), 20_000);
   clients.stopSending();
   await world.settle(clients.stopCopiers(), 10_000);
-  expect(clients.copiers.get('ledger')?.working).toBeNull();
+  expect(clients.copiers.get('ledger')?.activeProcess).toBeNull();
 });
 
 test('restarting an at-least-once copier does not process records twice', async () => {

@@ -158,7 +158,7 @@ export class DrillClients {
 
   /** Starts counting rebalances. Called before each step that affects the cluster or a group. */
   countRebalances(): void {
-    for (const group of this.groups.values()) group.countFromNow();
+    for (const group of this.groups.values()) group.markFormed();
   }
 
   async restart(name: string): Promise<void> {

@@ -71,17 +71,18 @@ export function faultStepName(kind: FaultKind): string {
 }
 
 function stepSchema(kind: FaultKind): StepSchema {
-  const { amounts, needsOne } = faultKindDefinition(kind);
+  const { amounts, requiresAnyParameter } = faultKindDefinition(kind);
   const own = Object.values(amounts);
   const settings = v.pipe(
     v.strictObject(settingsOf(kind)),
     v.check(
-      (given: Readonly<Record<string, unknown>>) => needsOne !== true || own.some(({ setting }) => setting in given),
+      (given: Readonly<Record<string, unknown>>) =>
+        requiresAnyParameter !== true || own.some(({ setting }) => setting in given),
       `it needs ${own.map(({ setting }) => setting).join(' or ')}`,
     ),
     v.transform((given) => toStep(kind, given)),
   );
-  const needsNone = needsOne !== true && own.every(({ otherwise }) => otherwise !== undefined);
+  const needsNone = requiresAnyParameter !== true && own.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
   // A fault without required settings can be written with only its broker, as in `diskFull: leader of payments-0`.
   const shortForm = v.pipe(

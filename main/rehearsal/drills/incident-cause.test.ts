@@ -15,7 +15,7 @@ const repaired: PostIncidentState = {
   topicPrefix: 'drill-',
   producers: new Map([['checkout', { hasInitialSettings: true }]]),
   groups: new Map([['billing', { hasInitialSettings: true, hasHanging: false }]]),
-  copiers: new Map([['refunder', { working: {} }]]),
+  copiers: new Map([['refunder', { activeProcess: {} }]]),
   fetchQuota: () => Promise.resolve(null),
 };
 
@@ -34,7 +34,7 @@ test.each<[string, Partial<PostIncidentState>]>([
   ['slow-consumer', { groups: new Map([['billing', { hasInitialSettings: false, hasHanging: false }]]) }],
   ['hot-key', { producers: new Map([['checkout', { hasInitialSettings: false }]]) }],
   ['more-load', { producers: new Map([['checkout', { hasInitialSettings: false }]]) }],
-  ['open-transaction', { copiers: new Map([['refunder', { working: null }]]) }],
+  ['open-transaction', { copiers: new Map([['refunder', { activeProcess: null }]]) }],
   ['quota', { fetchQuota: () => Promise.resolve(8001) }],
   ['topic-setting', { events: sizeLimits('70', '71') }],
 ])('the cause of the incident %s counts as removed only after its repair', async (name, broken) => {

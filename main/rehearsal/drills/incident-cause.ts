@@ -14,7 +14,7 @@ export type PostIncidentState = {
   readonly topicPrefix: string;
   readonly producers: ReadonlyMap<string, { readonly hasInitialSettings: boolean }>;
   readonly groups: ReadonlyMap<string, { readonly hasInitialSettings: boolean; readonly hasHanging: boolean }>;
-  readonly copiers: ReadonlyMap<string, { readonly working: object | null }>;
+  readonly copiers: ReadonlyMap<string, { readonly activeProcess: object | null }>;
   fetchQuota(producer: string): Promise<number | null>;
 };
 
@@ -52,7 +52,7 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
       return state.groups.get(action.group)?.hasHanging === false;
     case 'freezeCopier':
     case 'crashCopier':
-      return (state.copiers.get(action.copier)?.working ?? null) !== null;
+      return (state.copiers.get(action.copier)?.activeProcess ?? null) !== null;
     case 'quota':
       return (await state.fetchQuota(action.producer)) === null;
     case 'config':

@@ -30,7 +30,7 @@ test('schemas that differ only in property order are equivalent and normalize to
   ];
   expect(one.canonical).not.toBe(other.canonical);
   expect(one.normalized()).toBe('{"type":"long","logicalType":"timestamp-millis","a":1,"zone":"utc"}');
-  expect(other.meaning()).toBe(one.meaning());
+  expect(other.comparisonKey()).toBe(one.comparisonKey());
 });
 
 test.each([

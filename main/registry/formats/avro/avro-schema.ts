@@ -36,7 +36,7 @@ class AvroSchema implements ParsedSchema {
   }
 
   /** Returns a key for comparing schemas, with references inlined and properties sorted. */
-  meaning(): string {
+  comparisonKey(): string {
     return printAvroSchema(this.#root, { known: [], isNormalized: true });
   }
 

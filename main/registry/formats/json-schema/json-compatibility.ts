@@ -28,7 +28,7 @@ export function findJsonSchemaIncompatibilities(
 ): Incompatibilities {
   const memo = new CompatibilityMemo();
   let found: Incompatibilities;
-  do found = new Comparison(memo, 'reports').compare(writer, reader, []);
+  do found = new Comparison(memo, 'collect').compare(writer, reader, []);
   while (memo.settle());
   return isLenient ? found.filter(({ type }) => !typesIgnoredWhenLenient.has(type)) : found;
 }
@@ -77,7 +77,7 @@ class CompatibilityMemo {
       const open = this.#assumedCompatible;
       this.#assumedCompatible = [];
       for (const [was, is] of open) {
-        const isFitting = new Comparison(this, 'judges').compare(was, is, []).length === 0;
+        const isFitting = new Comparison(this, 'decide').compare(was, is, []).length === 0;
         if (isFitting) this.#assumedCompatible.push([was, is]);
         else wasRefused = addPair(this.#incompatiblePairs, was.node(), is.node());
       }
@@ -99,19 +99,19 @@ class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #memo: CompatibilityMemo;
   /**
-   * 'reports' walks the whole schema and collects every incompatibility. 'judges' compares only the top level of one
+   * 'collect' walks the whole schema and collects every incompatibility. 'decide' compares only the top level of one
    * pair of schemas, and takes the results for nested schemas from the memo.
    */
-  readonly #task: 'reports' | 'judges';
+  readonly #task: 'collect' | 'decide';
 
-  constructor(memo: CompatibilityMemo, task: 'reports' | 'judges') {
+  constructor(memo: CompatibilityMemo, task: 'collect' | 'decide') {
     this.#memo = memo;
     this.#task = task;
   }
 
   /** Returns the incompatibilities between the writer's schema (`was`) and the reader's schema (`is`). */
   compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
-    if (this.#task === 'judges' && this.#compared.size > 0) {
+    if (this.#task === 'decide' && this.#compared.size > 0) {
       return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];
     }
     const [old, next] = [was.node(), is.node()];

@@ -36,7 +36,7 @@ class JsonSchema implements ParsedSchema {
     return printJson(bundleJsonSchema(this.#document, this.#references));
   }
 
-  meaning(): string {
+  comparisonKey(): string {
     return this.canonical;
   }
 

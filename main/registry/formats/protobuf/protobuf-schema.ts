@@ -46,7 +46,7 @@ class ProtobufSchema implements ParsedSchema {
     return [this.#file, ...references].map(printProtoFile).join('\n');
   }
 
-  meaning(): string {
+  comparisonKey(): string {
     return this.canonical;
   }
 

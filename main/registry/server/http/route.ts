@@ -16,7 +16,7 @@ export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   /** The path pattern, in which `{name}` matches one path segment. */
   readonly path: string;
-  readonly answer: (call: RouteRequest) => RouteResponse | Promise<RouteResponse>;
+  readonly handle: (call: RouteRequest) => RouteResponse | Promise<RouteResponse>;
 };
 
 /** A response body that is sent as is, without JSON encoding. */

@@ -18,16 +18,16 @@ export function createRegistryRoutes(
   clusterId: () => string,
 ): readonly Route[] {
   return [
-    { method: 'GET', path: '/', answer: () => ({}) },
-    { method: 'GET', path: '/schemas/types', answer: () => registry.schemaTypes },
+    { method: 'GET', path: '/', handle: () => ({}) },
+    { method: 'GET', path: '/schemas/types', handle: () => registry.schemaTypes },
     {
       method: 'GET',
       path: '/v1/metadata/id',
-      answer: () => ({
+      handle: () => ({
         scope: { path: [], clusters: { 'kafka-cluster': clusterId(), 'schema-registry-cluster': 'schema-registry' } },
       }),
     },
-    { method: 'GET', path: '/v1/metadata/version', answer: () => ({ version: apiVersion, commitId: 'highwater' }) },
+    { method: 'GET', path: '/v1/metadata/version', handle: () => ({ version: apiVersion, commitId: 'highwater' }) },
     ...createSubjectRoutes(registry, write),
     ...createSchemaRoutes(registry),
     ...createCompatibilityRoutes(registry),
@@ -61,7 +61,7 @@ export async function dispatchRequest(
     for (const name of ['subject', 'subjectPrefix'])
       searchParams.set(name, joinSubject(context, searchParams.get(name) ?? ''));
   }
-  return route.answer(new RouteRequest(parameters, searchParams, body));
+  return route.handle(new RouteRequest(parameters, searchParams, body));
 }
 
 function decoded(part: string): string {

@@ -16,7 +16,7 @@ const schemasMax = 1000;
 
 export function createSchemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
-  const withId = (call: RouteRequest) => registry.withId(call.id, canonicalSubject(call.text('subject')));
+  const withId = (call: RouteRequest) => registry.requireById(call.id, canonicalSubject(call.text('subject')));
   const first = (call: RouteRequest): SchemaVersion => {
     const [version] = withId(call);
     if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
@@ -33,7 +33,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas',
-      answer: (call) => {
+      handle: (call) => {
         // List only the default context if no prefix is given. /subjects differs: it then lists all contexts.
         const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
@@ -46,7 +46,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/ids/{id}',
-      answer: (call) => {
+      handle: (call) => {
         const version = first(call);
         const maxId = call.isSet('fetchMaxId') ? registry.maxIdInContextOf(version) : undefined;
         return toSchemaVersionResponse(version, {
@@ -59,23 +59,23 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/ids/{id}/schema',
-      answer: (call) => new RawTextResponse(registry.textOf(first(call), call.text('format'))),
+      handle: (call) => new RawTextResponse(registry.textOf(first(call), call.text('format'))),
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/subjects',
-      answer: (call) => call.page([...new Set(versionsWithId(call).map(({ subject }) => subject))]),
+      handle: (call) => call.page([...new Set(versionsWithId(call).map(({ subject }) => subject))]),
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/versions',
-      answer: (call) => call.page(versionsWithId(call).map(({ subject, version }) => ({ subject, version }))),
+      handle: (call) => call.page(versionsWithId(call).map(({ subject, version }) => ({ subject, version }))),
     },
     {
       method: 'GET',
       path: '/schemas/guids/{guid}',
-      answer: (call) => {
-        const [version] = registry.withGuid(call.parameter('guid'));
+      handle: (call) => {
+        const [version] = registry.requireByGuid(call.parameter('guid'));
         if (version === undefined) throw new RegistryError('schemaNotFound', 'there is no schema with this GUID');
         const schema = registry.textOf(version, call.text('format'));
         return toSchemaVersionResponse(version, { subject: undefined, version: undefined, id: undefined, schema });
@@ -84,8 +84,10 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/guids/{guid}/ids',
-      answer: (call) =>
-        registry.withGuid(call.parameter('guid')).map(({ subject, id }) => ({ context: subjectContext(subject), id })),
+      handle: (call) =>
+        registry
+          .requireByGuid(call.parameter('guid'))
+          .map(({ subject, id }) => ({ context: subjectContext(subject), id })),
     },
   ];
 }
@@ -108,7 +110,7 @@ export function createCompatibilityRoutes(registry: Registry): readonly Route[] 
     {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions/{version}',
-      answer: (call) => {
+      handle: (call) => {
         const { version } = call;
         const live = registry.state.versions(canonicalSubject(call.parameter('subject')), 'live');
         const chosen = version === -1 ? live.slice(-1) : live.filter((each) => each.version === version);
@@ -124,7 +126,7 @@ export function createCompatibilityRoutes(registry: Registry): readonly Route[] 
     {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions',
-      answer: (call) =>
+      handle: (call) =>
         compatibilityResponse(call, registry.state.versions(canonicalSubject(call.parameter('subject')), 'live')),
     },
   ];

@@ -25,7 +25,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
     ...globalAndSubjectRoutes('/config', [
       {
         method: 'GET',
-        answer: (call) => {
+        handle: (call) => {
           const subject = settingScopeOf(call);
           if (subject === null || call.isSet('defaultToGlobal'))
             return orderConfigFields(resolveEffectiveConfig(state, subject));
@@ -40,7 +40,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'PUT',
-        answer: async (call) => {
+        handle: async (call) => {
           const { body } = call;
           const { compatibilityLevel: _ignored, ...changes } = readConfig(body);
           const level = body.get('compatibility');
@@ -57,13 +57,13 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'DELETE',
-        answer: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingScopeOf(call)))),
+        handle: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingScopeOf(call)))),
       },
     ]),
     ...globalAndSubjectRoutes('/mode', [
       {
         method: 'GET',
-        answer: (call) => {
+        handle: (call) => {
           const subject = settingScopeOf(call);
           const own = state.mode(subject);
           if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
@@ -74,7 +74,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'PUT',
-        answer: async (call) => {
+        handle: async (call) => {
           const mode = call.body.get('mode');
           if (typeof mode !== 'string') throw new RegistryError('invalidMode', '"mode" is missing');
           return { mode: await write(() => updateMode(state, settingScopeOf(call), mode, call.isSet('force'))) };
@@ -82,7 +82,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'DELETE',
-        answer: async (call) => ({
+        handle: async (call) => ({
           mode: await write(() => deleteMode(state, settingScopeOf(call), call.isSet('recursive'))),
         }),
       },
@@ -90,12 +90,12 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
     {
       method: 'GET',
       path: '/contexts',
-      answer: (call) => call.page(state.contexts().filter((context) => context.startsWith(call.text('contextPrefix')))),
+      handle: (call) => call.page(state.contexts().filter((context) => context.startsWith(call.text('contextPrefix')))),
     },
     {
       method: 'DELETE',
       path: '/contexts/{context}',
-      answer: (call) => write(() => deleteContext(state, call.parameter('context'))),
+      handle: (call) => write(() => deleteContext(state, call.parameter('context'))),
     },
   ];
 }

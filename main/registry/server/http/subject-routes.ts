@@ -20,12 +20,12 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'GET',
       path: '/subjects',
-      answer: (call) => call.page(state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix')))),
+      handle: (call) => call.page(state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix')))),
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions',
-      answer: (call) => {
+      handle: (call) => {
         const subject = subjectOf(call);
         // Called only to throw "subject not found". An existing subject with no versions that match the filter returns
         // an empty list instead.
@@ -38,7 +38,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'POST',
       path: '/subjects/{subject}/versions',
-      answer: async (call) => {
+      handle: async (call) => {
         const options = { normalize: call.isSet('normalize'), force: call.isSet('force') };
         const sent = call.schema;
         const { version, id, ...rest } = await write(() => registration.register(subjectOf(call), sent, options));
@@ -48,7 +48,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'POST',
       path: '/subjects/{subject}',
-      answer: (call) => {
+      handle: (call) => {
         const subject = subjectOf(call);
         const deleted = call.isSet('deleted');
         registry.versionsOf(subject, deleted ? 'all' : 'live');
@@ -57,16 +57,16 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
         return { subject: found.subject, version: found.version, id: found.id, ...schemaResponseFields(found) };
       },
     },
-    { method: 'GET', path: '/subjects/{subject}/versions/{version}', answer: (call) => view(call, chosen(call)) },
+    { method: 'GET', path: '/subjects/{subject}/versions/{version}', handle: (call) => view(call, chosen(call)) },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/schema',
-      answer: (call) => new RawTextResponse(registry.textOf(chosen(call), call.text('format'))),
+      handle: (call) => new RawTextResponse(registry.textOf(chosen(call), call.text('format'))),
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/referencedby',
-      answer: (call) => {
+      handle: (call) => {
         // Accept a soft-deleted version too, so that a user can find the references that block its permanent deletion.
         const { subject, version } = registry.versionOf(subjectOf(call), call.version, true);
         const ids = state.referringTo(subject, version, call.filter).map(({ id }) => id);
@@ -76,7 +76,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'GET',
       path: '/subjects/{subject}/metadata',
-      answer: (call) => {
+      handle: (call) => {
         const values = call.texts('value');
         const wanted = call.texts('key').map((key, index) => [key, values[index]] as const);
         const versions = registry.versionsOf(subjectOf(call), call.filter).toReversed();
@@ -90,7 +90,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'DELETE',
       path: '/subjects/{subject}/versions/{version}',
-      answer: (call) =>
+      handle: (call) =>
         write(() => {
           const version = registry.versionOf(subjectOf(call), call.version, true);
           return deleteVersion(state, version, call.isSet('permanent'));
@@ -99,7 +99,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'DELETE',
       path: '/subjects/{subject}',
-      answer: (call) => write(() => deleteSubject(state, subjectOf(call), call.isSet('permanent'))),
+      handle: (call) => write(() => deleteSubject(state, subjectOf(call), call.isSet('permanent'))),
     },
   ];
 }

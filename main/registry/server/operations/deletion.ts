@@ -24,7 +24,7 @@ export function deleteVersion(
     const { guid: _guid, writtenMs: _writtenMs, ...stored } = version;
     return {
       records: [{ type: 'schema', subject, version: number, value: { ...stored, deleted: true } }],
-      answer: number,
+      result: number,
     };
   }
   if (!version.deleted) {
@@ -37,7 +37,7 @@ export function deleteVersion(
       { type: 'schema', subject, version: number, value: null },
       ...(isLast ? settingTombstones(state, subject) : []),
     ],
-    answer: number,
+    result: number,
   };
 }
 
@@ -57,8 +57,8 @@ export function deleteSubject(
   requireWritable(state, subject);
   const affected = isPermanent ? all : live;
   for (const { version } of affected) requireUnreferenced(state, subject, version, isPermanent, subject);
-  const answer = affected.map(({ version }) => version);
-  if (!isPermanent) return { records: [{ type: 'delete-subject', subject, value: answer.at(-1) ?? 0 }], answer };
+  const result = affected.map(({ version }) => version);
+  if (!isPermanent) return { records: [{ type: 'delete-subject', subject, value: result.at(-1) ?? 0 }], result };
   if (live.length > 0) {
     throw new RegistryError(
       'subjectNotSoftDeleted',
@@ -66,10 +66,10 @@ export function deleteSubject(
     );
   }
   // Delete the newest version first, because it may reference older ones.
-  const records = answer
+  const records = result
     .toReversed()
     .map((version): RegistryRecord => ({ type: 'schema', subject, version, value: null }));
-  return { records: [...records, ...settingTombstones(state, subject)], answer };
+  return { records: [...records, ...settingTombstones(state, subject)], result };
 }
 
 export function deleteContext(state: RegistryState, context: string): WriteDecision<null> {
@@ -77,7 +77,7 @@ export function deleteContext(state: RegistryState, context: string): WriteDecis
     throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, possibly soft-deleted ones`);
   }
   const isKnown = context !== defaultContext && state.contexts().includes(context);
-  return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], answer: null };
+  return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], result: null };
 }
 
 function settingTombstones(state: RegistryState, subject: string): readonly RegistryRecord[] {

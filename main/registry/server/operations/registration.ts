@@ -99,7 +99,7 @@ export class SchemaRegistrationService {
     // READONLY mode.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
       const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
-      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
+      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], result: found };
     }
     const mode = resolveEffectiveMode(this.#state, subject);
     this.#requirePermitted(subject, sent, mode);
@@ -112,7 +112,7 @@ export class SchemaRegistrationService {
     const prepared = this.#prepare(subject, complete, config, options.normalize && !isImportMode(mode), isChecked);
     if (sent.version === 0) {
       const found = this.#findPrepared(subject, prepared, false);
-      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
+      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], result: found };
     }
     if (!isImportMode(mode) && !options.force) this.#requireCompatible(subject, prepared, live, config);
     if (sent.version > 0 && sent.version !== next && !isImportMode(mode)) {
@@ -136,7 +136,7 @@ export class SchemaRegistrationService {
 
   #prepare(subject: string, sent: SubmittedSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
     const isNormalized = normalize || config.normalize === true;
-    const numbered = this.#reader.numbered(subject, sent.references);
+    const numbered = this.#reader.resolveLatestVersions(subject, sent.references);
     const references = isNormalized ? sortedReferences(numbered) : numbered;
     const parsed = this.#reader.parse({ ...sent, subject, references }, isNew);
     const schema = isNormalized ? parsed.normalized() : parsed.canonical;
@@ -157,7 +157,7 @@ export class SchemaRegistrationService {
           version.schemaType === stored.schemaType &&
           (stored.references.length === 0 || references === printJson(version.references)) &&
           metadata === withoutVersion(version.metadata) &&
-          parsed.meaning() === this.#reader.parseVersion(version).meaning(),
+          parsed.comparisonKey() === this.#reader.parseVersion(version).comparisonKey(),
       ) ?? null
     );
   }
@@ -204,7 +204,7 @@ export class SchemaRegistrationService {
       ...this.#tombstonesForReplaced(value),
       { type: 'schema', subject, version: given.version, value },
     ];
-    return { records, answer: { ...value, guid } };
+    return { records, result: { ...value, guid } };
   }
 
   /**

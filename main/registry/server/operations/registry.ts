@@ -62,7 +62,7 @@ export class Registry {
   }
 
   /** Like `findById`, but throws RegistryError if no version has the id. */
-  withId(id: number, subject: string): readonly SchemaVersion[] {
+  requireById(id: number, subject: string): readonly SchemaVersion[] {
     const versions = this.findById(id, subject);
     if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
     return versions;
@@ -74,7 +74,7 @@ export class Registry {
   }
 
   /** Like `findByGuid`, but throws RegistryError if no version has the GUID. */
-  withGuid(guid: string): readonly SchemaVersion[] {
+  requireByGuid(guid: string): readonly SchemaVersion[] {
     const versions = this.findByGuid(guid);
     if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with GUID ${guid}`);
     return versions;

@@ -60,7 +60,7 @@ export class SchemaReader {
   }
 
   /** Replaces version −1 in references with the latest version number. */
-  numbered(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
+  resolveLatestVersions(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
     return references.map((reference) =>
       reference.version === -1 ? { ...reference, version: this.#referred(subject, reference).version } : reference,
     );

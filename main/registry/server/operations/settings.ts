@@ -22,7 +22,7 @@ export const defaultCompatibilityLevel = 'BACKWARD';
 const defaultMode = 'READWRITE';
 
 /** The records that a request writes, and the response to send once they are stored. */
-export type WriteDecision<Result> = { readonly records: readonly RegistryRecord[]; readonly answer: Result };
+export type WriteDecision<Result> = { readonly records: readonly RegistryRecord[]; readonly result: Result };
 
 /**
  * Returns the keys under which a setting is looked up, in order: the subject, its context, and the `.__GLOBAL` context.
@@ -111,7 +111,7 @@ export function updateConfig(
     ...(level === undefined ? {} : { compatibilityLevel: level }),
     ...(policy === undefined ? {} : { compatibilityPolicy: policy }),
   };
-  return { records: [{ type: 'config', subject, value: config }], answer: config };
+  return { records: [{ type: 'config', subject, value: config }], result: config };
 }
 
 /** Removes the compatibility level and keeps other settings. */
@@ -130,7 +130,7 @@ export function deleteConfig(state: RegistryState, subject: string | null): Writ
   requireWritable(state, subject);
   return {
     records: config === null ? [] : [{ type: 'config', subject, value: null }],
-    answer: { compatibilityLevel: defaultCompatibilityLevel, ...config },
+    result: { compatibilityLevel: defaultCompatibilityLevel, ...config },
   };
 }
 
@@ -161,7 +161,7 @@ export function updateMode(
     }
     records.push({ type: 'clear-subject', subject });
   }
-  return { records: [...records, { type: 'mode', subject, value: mode }], answer: mode };
+  return { records: [...records, { type: 'mode', subject, value: mode }], result: mode };
 }
 
 /** Deletes a mode setting. If `subject` names a context, `recursive` also deletes the modes of the subjects in it. */
@@ -175,6 +175,6 @@ export function deleteMode(state: RegistryState, subject: string | null, recursi
   const own: readonly (string | null)[] = mode === null ? [] : [subject];
   return {
     records: [...below, ...own].map((each) => ({ type: 'mode', subject: each, value: null })),
-    answer: mode ?? defaultMode,
+    result: mode ?? defaultMode,
   };
 }

@@ -31,7 +31,7 @@ export class AssignmentState {
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
   /**
-   * The new assignment while `take` is still applying it or after `take` has failed, and null otherwise. `retryPending`
+   * The new assignment while `assign` is still applying it or after `assign` has failed, and null otherwise. `retryPending`
    * tries it again.
    */
   #pending: readonly number[] | null = null;
@@ -61,14 +61,14 @@ export class AssignmentState {
   }
 
   /** Commits the offsets, then revokes all partitions except the given ones. */
-  async keep(partitions: readonly number[]): Promise<void> {
+  async revokeExcept(partitions: readonly number[]): Promise<void> {
     // A rebalancing group may reject the commit. The partitions are revoked regardless.
     await this.commit().catch(() => undefined);
     this.#set(this.#partitions.filter((partition) => partitions.includes(partition)));
   }
 
   /** Replaces the assignment. Added partitions start at the group's committed offset. */
-  async take(partitions: readonly number[]): Promise<void> {
+  async assign(partitions: readonly number[]): Promise<void> {
     this.#pending = partitions;
     const added = partitions.filter((partition) => !this.#partitions.includes(partition));
     if (added.length > 0) await this.#startAtCommitted(added);
@@ -76,11 +76,11 @@ export class AssignmentState {
   }
 
   /**
-   * Repeats a failed call of `take`. The coordinator sends each assignment only once, so without a retry the member
+   * Repeats a failed call of `assign`. The coordinator sends each assignment only once, so without a retry the member
    * would stay idle.
    */
   async retryPending(): Promise<void> {
-    if (this.#pending !== null) await this.take(this.#pending);
+    if (this.#pending !== null) await this.assign(this.#pending);
   }
 
   discardPending(): void {

@@ -48,7 +48,7 @@ export class ClassicMembership implements GroupMembership {
   async #join(): Promise<void> {
     const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
     // In the eager protocol, every member revokes all its partitions before it rejoins.
-    if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.keep([]);
+    if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.revokeExcept([]);
     if (client.topic(topic) === null || this.#isTopicStale) await refreshTopicMetadata(this.#options);
     this.#isTopicStale = false;
     const coordinator = await client.coordinatorOf(groupId);
@@ -96,13 +96,13 @@ export class ClassicMembership implements GroupMembership {
     const assigned = decodeAssignedPartitions(response.assignment, topic);
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
-      await assignment.keep(assigned);
+      await assignment.revokeExcept(assigned);
       // Rejoin to trigger a second rebalance, which assigns the revoked partitions to their new owners.
       session.mustRejoin = true;
       addMark('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
       return;
     }
-    await assignment.take(assigned);
+    await assignment.assign(assigned);
     addMark('assigned', `generation ${session.generation}: ${partitionsText(assigned)}`);
   }
 

@@ -45,11 +45,12 @@ export class ConsumerMembership implements GroupMembership {
     const { assigned } = response;
     if (assigned === null) return assignment.retryPending();
     if (assigned.join() === assignment.partitions.join()) return assignment.discardPending();
-    if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
+    if (assignment.partitions.some((partition) => !assigned.includes(partition)))
+      await assignment.revokeExcept(assigned);
     // Send the next heartbeat immediately to acknowledge the new assignment. The coordinator cannot reassign a revoked
     // partition until then.
     session.mustRejoin = true;
-    await assignment.take(assigned);
+    await assignment.assign(assigned);
     addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
   }
 

@@ -23,8 +23,8 @@ export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
 
 type Fetched = {
   readonly leader: number;
-  readonly asked: readonly { readonly partition: number; readonly fetchOffset: number }[];
-  readonly answer: FetchResponse;
+  readonly requested: readonly { readonly partition: number; readonly fetchOffset: number }[];
+  readonly response: FetchResponse;
 };
 type FetchedPartition = Pick<
   FetchResponse['responses'][number]['partitions'][number],
@@ -106,18 +106,18 @@ export class ConsumerPollLoop {
   async #fetch(leader: number, partitions: readonly number[]): Promise<Fetched | null> {
     const { topic, client, assignment, plan, addMark } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
-    const asked = partitions.map((partition) => {
+    const requested = partitions.map((partition) => {
       return { partition, fetchOffset: assignment.positions.get(partition) ?? 0, partitionMaxBytes };
     });
     try {
-      const topics = [{ topic, topicId, partitions: asked }];
+      const topics = [{ topic, topicId, partitions: requested }];
       const isolationLevel = plan.isolation === 'read_committed' ? 1 : 0;
       const maxBytes = partitionMaxBytes * partitions.length;
       const body = { maxWaitMs: fetchWaitMs, minBytes: 1, maxBytes, isolationLevel, topics };
-      const answer = await client.send(leader, fetchApi, body);
-      for (const { records } of answer.responses[0]?.partitions ?? [])
+      const response = await client.send(leader, fetchApi, body);
+      for (const { records } of response.responses[0]?.partitions ?? [])
         this.#options.fetched(leader, records?.length ?? 0);
-      return { leader, asked, answer };
+      return { leader, requested, response };
     } catch (error) {
       if (this.#state === 'reading') addMark('error', errorReason(error));
       return null;
@@ -128,9 +128,9 @@ export class ConsumerPollLoop {
   async #process(fetched: Fetched | null): Promise<boolean> {
     if (fetched === null) return false;
     const { topic, assignment, addMark } = this.#options;
-    const { leader, asked, answer } = fetched;
-    let isFresh = answer.errorCode === ErrorCode.NONE;
-    for (const part of answer.responses[0]?.partitions ?? []) {
+    const { leader, requested, response } = fetched;
+    let isFresh = response.errorCode === ErrorCode.NONE;
+    for (const part of response.responses[0]?.partitions ?? []) {
       if (part.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
         await assignment.reset(part.partitionIndex);
         continue;
@@ -140,7 +140,7 @@ export class ConsumerPollLoop {
         isFresh = false;
         continue;
       }
-      const fetchOffset = asked.find((each) => each.partition === part.partitionIndex)?.fetchOffset ?? 0;
+      const fetchOffset = requested.find((each) => each.partition === part.partitionIndex)?.fetchOffset ?? 0;
       await this.#consumePartition(leader, fetchOffset, part);
     }
     return isFresh;

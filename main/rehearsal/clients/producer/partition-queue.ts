@@ -10,7 +10,7 @@ export class PartitionQueue {
   /** The batches that are waiting to be sent. Batches to be retried come first. */
   readonly waiting: ProducerBatch[] = [];
   /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
-  readonly unanswered: ProducerBatch[] = [];
+  readonly unacknowledged: ProducerBatch[] = [];
   inFlightCount = 0;
   producerId = -1;
   producerEpoch = -1;
@@ -49,7 +49,7 @@ export class PartitionQueue {
     if (batch === undefined) return null;
     if (!isIdempotent) return batch;
     if (this.needsNewEpoch && this.inFlightCount > 0) return null;
-    if (batch.baseSequence !== noSequence && this.unanswered[0] !== batch) return null;
+    if (batch.baseSequence !== noSequence && this.unacknowledged[0] !== batch) return null;
     return batch;
   }
 
@@ -58,7 +58,7 @@ export class PartitionQueue {
     batch.setSequence(this.producerId, this.producerEpoch, this.nextSequence);
     // Sequences wrap to 0 after 2^31−1.
     this.nextSequence = (this.nextSequence + batch.recordCount) % 0x80000000;
-    this.unanswered.push(batch);
+    this.unacknowledged.push(batch);
   }
 
   /**
@@ -70,7 +70,7 @@ export class PartitionQueue {
     this.producerEpoch = producerEpoch;
     this.nextSequence = 0;
     this.needsNewEpoch = false;
-    this.unanswered.length = 0;
+    this.unacknowledged.length = 0;
     for (const batch of this.waiting) batch.baseSequence = noSequence;
   }
 
@@ -80,9 +80,9 @@ export class PartitionQueue {
       this.waiting.unshift(batch);
       return;
     }
-    const position = this.unanswered.indexOf(batch);
+    const position = this.unacknowledged.indexOf(batch);
     const at = this.waiting.findIndex((each) => {
-      const other = this.unanswered.indexOf(each);
+      const other = this.unacknowledged.indexOf(each);
       return other < 0 || other > position;
     });
     this.waiting.splice(at < 0 ? this.waiting.length : at, 0, batch);
@@ -90,8 +90,8 @@ export class PartitionQueue {
 
   /** Removes a batch that was acknowledged or has failed. */
   remove(batch: ProducerBatch): void {
-    const at = this.unanswered.indexOf(batch);
-    if (at >= 0) this.unanswered.splice(at, 1);
+    const at = this.unacknowledged.indexOf(batch);
+    if (at >= 0) this.unacknowledged.splice(at, 1);
     const waitingAt = this.waiting.indexOf(batch);
     if (waitingAt >= 0) this.waiting.splice(waitingAt, 1);
   }

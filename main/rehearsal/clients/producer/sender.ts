@@ -117,8 +117,8 @@ export class Sender {
     this.#timer?.cancel();
     for (const queue of this.#accumulator.queues()) {
       // A batch that holds a sequence number but is not queued is in flight, so the broker may have appended it.
-      for (const batch of queue.unanswered) if (!queue.waiting.includes(batch)) batch.mayBeWritten = true;
-      for (const batch of new Set([...queue.waiting, ...queue.unanswered])) {
+      for (const batch of queue.unacknowledged) if (!queue.waiting.includes(batch)) batch.mayBeWritten = true;
+      for (const batch of new Set([...queue.waiting, ...queue.unacknowledged])) {
         this.#giveUp(queue, batch, ErrorCode.REQUEST_TIMED_OUT, 'the producer was closed');
       }
     }
@@ -331,7 +331,7 @@ export class Sender {
     const isSequenceError = this.#isIdempotent && producerSequenceErrorCodes.has(errorCode);
     // A sequence error on the oldest unacknowledged batch cannot be fixed by a retry, so bump the producer epoch. On a
     // later batch, it means only that an earlier batch must be retried first.
-    if (isSequenceError && queue.unanswered[0] === batch) queue.needsNewEpoch = true;
+    if (isSequenceError && queue.unacknowledged[0] === batch) queue.needsNewEpoch = true;
     const canRetry =
       !this.#isClosed &&
       (isRetriable(errorCode) || isSequenceError) &&

@@ -89,9 +89,9 @@ test('does not count records lost with acks=0 as acknowledged', () => {
 test("builds a copier's ledger from its output", () => {
   const copier = plan.copiers[0];
   if (copier === undefined) throw new Error('no copier');
-  const fates = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));
+  const copiesByInput = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));
   const evidence = { copies: new Map(), history: [], prefix: '', originMs: 0 };
-  expect(buildLedgers([], [{ plan: copier, fates }], evidence)).toMatchObject([
+  expect(buildLedgers([], [{ plan: copier, copiesByInput }], evidence)).toMatchObject([
     { client: 'at-most-once', sent: 3, once: 1, twice: 1, lost: 1, lostAcknowledged: 1 },
   ]);
 });

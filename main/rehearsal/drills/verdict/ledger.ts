@@ -37,7 +37,7 @@ export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord
 /** Returns the ledgers of all producers, followed by those of all copiers. */
 export function buildLedgers(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
-  copiers: Iterable<Pick<CopierLoad, 'plan' | 'fates'>>,
+  copiers: Iterable<Pick<CopierLoad, 'plan' | 'copiesByInput'>>,
   evidence: LedgerEvidence,
 ): readonly Ledger[] {
   const sent = [...producers].map((producer) => producerLedger(producer, evidence));
@@ -84,9 +84,9 @@ function producerLedger(
  * Builds the ledger of a copier. The copier has committed all of its input by the end of the run, so an input record
  * that is missing from its output counts as lost.
  */
-function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefix: string): Ledger {
+function copierLedger({ plan, copiesByInput }: Pick<CopierLoad, 'plan' | 'copiesByInput'>, prefix: string): Ledger {
   const entries = new LedgerBuilder(plan.name);
-  for (const { partition, offset, copies } of fates) {
+  for (const { partition, offset, copies } of copiesByInput) {
     entries.add(bucketOf(copies.length, true), true, (bucket) => ({
       bucket,
       number: offset,
