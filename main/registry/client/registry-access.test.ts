@@ -103,7 +103,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
     /client certificate/,
   );
   expect(await describeFailedSteps(createTestRegistryAccess(url, { tls }))).toContain('requires its private key');
-  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
+  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`use ${url}`);
 });
 
 test('the connection test names the setting to fix for each failure', async () => {

@@ -43,9 +43,9 @@ export class LogBackedRegistry {
     const written = this.#last.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
       if (hasTimedOut) return null;
-      const { records, result: result } = decide();
+      const { records, result } = decide();
       if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
-      return { result: result };
+      return { result };
     });
     this.#last = written.catch(() => undefined);
     return new Promise((resolve, reject) => {
