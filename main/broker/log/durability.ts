@@ -89,6 +89,8 @@ export class RecoveryPointTracker {
 
   /** Like `flush`, but asynchronous. Records appended during the sync are not covered. */
   async sync(logEndOffset: Offset): Promise<void> {
+    // The operating system may drop the pages of a failed sync, so a second sync could succeed without storing them.
+    if (this.#failure !== null) throw this.#failure;
     const { unsynced } = this.#options.segments;
     if (this.#isClosed || (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset)) return;
     this.#lastFlushMs = this.#options.clock.wallMs();

@@ -416,6 +416,22 @@ describe('reopening a log', () => {
 });
 
 describe('when the disk fails', () => {
+  test('a failed background sync makes the log reject appends and keep its recovery point', async () => {
+    const world = new SimulatedWorld({ seed: 1 });
+    const { disk } = world.runtimeFor(1);
+    disk.makeDirectory('/data');
+    const log = openTestLog({ disk });
+    append(log, ['a']);
+    world.disk(1).fault = 'io';
+    await expect(world.settle(log.sync())).rejects.toThrow(DiskError);
+    world.disk(1).fault = null;
+    expect(() => append(log, ['b'])).toThrow(DiskError);
+    expect(() => log.appendAsFollower(batchOf(['b'], { baseOffset: 1 }))).toThrow(DiskError);
+    expect(() => log.flush()).toThrow(DiskError);
+    await expect(world.settle(log.sync())).rejects.toThrow(DiskError);
+    expect(log).toMatchObject({ logEndOffset: 1, recoveryPoint: 0 });
+  });
+
   test('the log rejects further appends, reports the failure and recovers on the next open', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { disk } = world.runtimeFor(1);

@@ -10,8 +10,8 @@
 // update all three. Stale producer state, for example, would acknowledge a retry as the duplicate of a batch that no
 // longer exists.
 //
-// An append is not synced by default. As in Kafka, replication provides durability. After a failed write the log
-// rejects all appends, because its files and its memory may disagree until recovery runs.
+// An append is not synced by default. As in Kafka, replication provides durability. After a failed write or sync
+// the log rejects all appends, because its files and its memory may disagree until recovery runs.
 
 import { assert, present } from '../../core/assert.ts';
 import {
@@ -632,7 +632,8 @@ export class PartitionLog implements FailureListener {
 
   #requireUsable(): void {
     assert(!this.#isClosed, `${this.name} is closed`);
-    if (this.#failure !== null) throw this.#failure;
+    const { failure } = this;
+    if (failure !== null) throw failure;
   }
 
   /**
