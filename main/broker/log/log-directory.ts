@@ -127,6 +127,7 @@ export class LogDirectory {
    * is slow.
    */
   #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
+  readonly #hasLostRecords: boolean;
   #nextRetentionMs: number;
   #nextIdleCheckMs: number;
   #isClosed = false;
@@ -161,6 +162,7 @@ export class LogDirectory {
       onCleaned: () => void this.#cleanedToFile.write().catch((error: unknown) => this.#noteFailure(error)),
     });
     this.#openLogs();
+    this.#hasLostRecords = [...this.#shutdownMarkers.logsToRecover].some((name) => this.#endsBelowHighWatermark(name));
     this.#shutdownMarkers.markPower();
     this.#trimTopicIds();
     const nowMs = clock.wallMs();
@@ -172,9 +174,21 @@ export class LogDirectory {
     return this.#shutdownMarkers.wasClean;
   }
 
-  /** The broker epoch recorded by the last clean shutdown, or null after an unclean one. */
+  /**
+   * The broker epoch recorded by the last clean shutdown. Null after an unclean shutdown, or if records are known to
+   * have been lost since, so that the controller does not treat this broker's replicas as complete.
+   */
   get previousBrokerEpoch(): number | null {
-    return this.#shutdownMarkers.brokerEpoch;
+    return this.#hasLostRecords ? null : this.#shutdownMarkers.brokerEpoch;
+  }
+
+  /**
+   * Whether the named log is missing records below its checkpointed high watermark. A shutdown on a slow disk does not
+   * sync partition directories, so on some file systems a power loss can remove a new segment or a whole new log.
+   */
+  #endsBelowHighWatermark(name: string): boolean {
+    const log = this.#logs.get(name) ?? this.#futures.get(name);
+    return (log?.logEndOffset ?? 0) < (this.#highWatermarks.get(name) ?? 0);
   }
 
   /** All live logs except __cluster_metadata, keyed by `topic-n`. */

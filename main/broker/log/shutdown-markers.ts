@@ -24,7 +24,8 @@ export class ShutdownMarkers {
   /** The broker epoch recorded by a clean shutdown (-1 if it recorded none). Null after an unclean shutdown. */
   readonly brokerEpoch: number | null;
   readonly hasKeptPower: boolean;
-  readonly #logsToRecover: ReadonlySet<string>;
+  /** The names of the logs that the last clean shutdown synced only in part. */
+  readonly logsToRecover: ReadonlySet<string>;
   readonly #disk: Disk;
   readonly #path: string;
 
@@ -33,7 +34,7 @@ export class ShutdownMarkers {
     this.#disk = disk;
     this.#path = path;
     this.brokerEpoch = takeCleanShutdown(disk, path);
-    this.#logsToRecover = takeLogsToRecover(disk, path);
+    this.logsToRecover = takeLogsToRecover(disk, path);
     this.hasKeptPower = disk.hasKeptPower(this.#powerMark);
   }
 
@@ -43,7 +44,7 @@ export class ShutdownMarkers {
 
   /** Whether the last shutdown synced every file of the named log, so that it needs no recovery. */
   wasFullySynced(logName: string): boolean {
-    return this.wasClean && !this.#logsToRecover.has(logName);
+    return this.wasClean && !this.logsToRecover.has(logName);
   }
 
   /**

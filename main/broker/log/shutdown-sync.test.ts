@@ -103,3 +103,16 @@ test('a record that is appended between the sync and the close survives a power 
   world.crash(1, { torn: false });
   expect(describeLogs(open(world))).toEqual(before);
 });
+
+test.each(['', '/00000000000000000000.log'])(
+  'a shutdown counts as unclean if the unsynced directory entry t-5%s is lost',
+  async (file) => {
+    const { world, directory } = createDirectory(1, slowSyncMs);
+    await stop(world, directory);
+    const { disk } = world.runtimeFor(1);
+    expect(Buffer.from(disk.readFile(listPath)).toString().split('\n')).toContain('t-5');
+    if (file === '') disk.removeTree(`${path}/t-5`);
+    else disk.remove(`${path}/t-5${file}`);
+    expect(open(world).previousBrokerEpoch).toBeNull();
+  },
+);
