@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import type { Disk } from '../../runtime/runtime.ts';
 import { cleanerDefaults, type CleanerSettings } from './log-cleaner.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
@@ -102,4 +103,34 @@ test('the cleaner skips a corrupted log without throwing', () => {
   const before = log?.sizeBytes;
   for (let step = 0; step < 20; step++) damaged.maintain((clock.nowMs += 20_000));
   expect(log?.sizeBytes).toBe(before);
+});
+
+const checkpointPath = '/node-3/cleaner-offset-checkpoint';
+
+function checkpointedOffset(disk: Disk): number {
+  return Number(/^t 0 (\d+)$/m.exec(Buffer.from(disk.readFile(checkpointPath)).toString())?.[1]);
+}
+
+test.each(['truncateTo', 'truncateFullyAndStartAt'] as const)(
+  '%s lowers the cleaner checkpoint to the base offset of the active segment',
+  async (truncate) => {
+    const opened = openWith(() => cleanerDefaults, { 'cleanup.policy': 'compact' });
+    const { world, disk, directory, log, clock } = opened;
+    for (let step = 0; step < 100; step++) {
+      directory.maintain((clock.nowMs += 100));
+      await world.runFor(1);
+    }
+    expect(checkpointedOffset(disk)).toBeGreaterThan(300);
+    log[truncate](200);
+    expect(checkpointedOffset(disk)).toBe(log.segments.at(-1)?.baseOffset);
+  },
+);
+
+test('a cleaner checkpoint beyond the end of a recovered log is lowered at startup', () => {
+  const { disk, open, directory, log } = openWith(() => cleanerDefaults, { 'cleanup.policy': 'compact' });
+  const activeBaseOffset = log.segments.at(-1)?.baseOffset;
+  directory.abandon();
+  disk.writeFileAtomic(checkpointPath, Buffer.from('0\n1\nt 0 500\n'));
+  open();
+  expect(checkpointedOffset(disk)).toBe(activeBaseOffset);
 });

@@ -65,6 +65,17 @@ export class LogCleaner {
     return this.#cleanedTo.get(log.name) ?? null;
   }
 
+  /**
+   * Lowers the offset at which the log's next pass starts to `offset`, like Kafka's maybeTruncateCheckpoint. Returns
+   * true if it moved. Otherwise records appended after a truncation would count as compacted: their keys would never
+   * replace older values, and an expired tombstone would let a deleted value reappear.
+   */
+  lowerCleanedTo(name: string, offset: number): boolean {
+    if ((this.#cleanedTo.get(name) ?? 0) <= offset) return false;
+    this.#cleanedTo.set(name, offset);
+    return true;
+  }
+
   /** Drops all state about a deleted log, including a pass in progress. */
   forget(log: PartitionLog): void {
     this.#cleanedTo.delete(log.name);

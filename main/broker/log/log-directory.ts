@@ -120,6 +120,10 @@ export class LogDirectory {
   readonly #cleanedToFile: OffsetCheckpoint<PartitionLog>;
   /** Rewrites the recovery point checkpoint after a truncation. All logs in the directory share this one callback. */
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
+  /** Lowers a truncated log's entry in the cleaner checkpoint. All logs in the directory share this one callback. */
+  readonly #onTruncated = (name: string, activeBaseOffset: Offset): void => {
+    if (this.#cleaner.lowerCleanedTo(name, activeBaseOffset)) this.#cleanedToFile.writeNow();
+  };
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
   /**
@@ -162,6 +166,8 @@ export class LogDirectory {
       onCleaned: () => void this.#cleanedToFile.write().catch((error: unknown) => this.#noteFailure(error)),
     });
     this.#openLogs();
+    // Recovery may have truncated a log, or a crash may have come between a truncation and its checkpoint write.
+    for (const log of this.#logs.values()) this.#onTruncated(log.name, log.activeBaseOffset);
     this.#hasLostRecords = [...this.#shutdownMarkers.logsToRecover].some((name) => this.#endsBelowHighWatermark(name));
     this.#shutdownMarkers.markPower();
     this.#trimTopicIds();
@@ -304,6 +310,7 @@ export class LogDirectory {
       hadCleanShutdown: true,
       hasKeptPower: false,
       onRecoveryPointLowered: this.#onRecoveryPointLowered,
+      onTruncated: this.#onTruncated,
     });
   }
 
@@ -532,6 +539,7 @@ export class LogDirectory {
         hadCleanShutdown: this.#shutdownMarkers.wasFullySynced(name),
         hasKeptPower: this.#shutdownMarkers.hasKeptPower,
         onRecoveryPointLowered: this.#onRecoveryPointLowered,
+        onTruncated: this.#onTruncated,
       });
     } catch (error) {
       const reason = errorMessage(error);

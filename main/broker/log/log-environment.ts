@@ -49,4 +49,6 @@ export type PartitionLogOptions = {
    * once, or recovery would trust unsynced records appended after the truncation.
    */
   readonly onRecoveryPointLowered?: () => void;
+  /** Called after a truncation, with the log's name and the base offset of the segment that is now active. */
+  readonly onTruncated?: (name: string, activeBaseOffset: Offset) => void;
 };

@@ -88,6 +88,7 @@ export class PartitionLog implements FailureListener {
   readonly #lifecycle: SegmentLifecycle;
   #topicId: TopicId | null;
   readonly #onRecoveryPointLowered: () => void;
+  readonly #onTruncated: PartitionLogOptions['onTruncated'];
   #config: LogConfig;
   #logStartOffset: Offset;
   #logEndOffset: Offset;
@@ -104,6 +105,7 @@ export class PartitionLog implements FailureListener {
     this.#environment = environment;
     this.#config = options.config;
     this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
+    this.#onTruncated = options.onTruncated;
     this.#tail = environment.tailCache.newTail(options.isReadWhileFollowing);
     this.#directory = new PartitionDirectory(options, this);
     // If the log was never flushed, partition.metadata and leader-epoch-checkpoint may be partially written. This holds
@@ -194,6 +196,10 @@ export class PartitionLog implements FailureListener {
 
   get recoveryPoint(): Offset {
     return this.#durability.recoveryPoint;
+  }
+
+  get activeBaseOffset(): Offset {
+    return this.#segments.active.baseOffset;
   }
 
   get sizeBytes(): number {
@@ -345,6 +351,7 @@ export class PartitionLog implements FailureListener {
     this.#rebuildProducers();
     this.updateHighWatermark(this.#highWatermark);
     if (isRecoveryPointLowered) this.#onRecoveryPointLowered();
+    this.#onTruncated?.(this.name, this.activeBaseOffset);
     return true;
   }
 
@@ -365,6 +372,7 @@ export class PartitionLog implements FailureListener {
     if (this.#epochs.clear()) this.#directory.writeEpochs(this.#epochs.entries);
     this.#highWatermark = toOffset(Math.max(this.#logStartOffset, Math.min(this.#highWatermark, this.#logEndOffset)));
     this.#onRecoveryPointLowered();
+    this.#onTruncated?.(this.name, this.activeBaseOffset);
   }
 
   /**
