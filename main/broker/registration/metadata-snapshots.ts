@@ -8,17 +8,20 @@ import type { RaftNode } from '../raft/raft-node.ts';
 
 /** Returns a raft listener that must be registered after the metadata loader. */
 export function createMetadataSnapshotListener(
-  raft: RaftNode<MetadataRecord>,
+  raft: Pick<RaftNode<MetadataRecord>, 'snapshotDue' | 'latestSnapshotId' | 'createSnapshot'>,
   loader: MetadataLoader,
   log: (text: string) => void,
 ): RaftListener<MetadataRecord> {
   return {
     onCommit() {
+      // While a metadata transaction is open, the image has the last offset of the batch that began the transaction,
+      // but lacks that batch's withheld records. A snapshot at that offset would lose them.
+      if (loader.isInTransaction) return;
       const reason = raft.snapshotDue();
       if (reason === null) return;
       const { provenance } = loader.image;
-      // Take the snapshot at the image's own offset rather than at the high watermark. While a metadata transaction is
-      // open, the image lags behind the committed log.
+      // Take the snapshot at the image's own offset rather than at the high watermark. The image lags behind the
+      // committed log until the loader has received every batch.
       const id = { offset: provenance.lastContainedOffset + 1, epoch: provenance.lastContainedEpoch };
       if (id.offset <= (raft.latestSnapshotId()?.offset ?? 0)) return;
       raft.createSnapshot(id, provenance.lastContainedLogTimeMs, imageToRecords(loader.image));
