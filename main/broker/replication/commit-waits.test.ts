@@ -24,6 +24,16 @@ describe('HighWatermarkWaitQueue', () => {
     expect(waits.size).toBe(1);
   });
 
+  test('the retry of an earlier batch does not wait for later batches', () => {
+    const waits = new HighWatermarkWaitQueue();
+    const [first, second, third, retry] = [new Wait(5), new Wait(10), new Wait(20), new Wait(10)];
+    for (const wait of [first, second, third]) waits.add(wait);
+    waits.release(5, 0);
+    waits.add(retry);
+    waits.release(10, 0);
+    expect([second.code, retry.code, third.code]).toEqual([0, 0, null]);
+  });
+
   test('a waiter that has timed out is not completed a second time', () => {
     const waits = new HighWatermarkWaitQueue();
     const wait = new Wait(5);

@@ -1,5 +1,5 @@
-// The queue of appends that are waiting for a partition's high watermark. New records are appended in offset order, so
-// waiters are released from the front of the queue without a search.
+// The queue of appends that are waiting for a partition's high watermark. The queue is sorted by offset, so waiters are
+// released from its front without a search.
 
 /** One partition of an acks=all request, waiting for the high watermark. */
 export type HighWatermarkWaiter = {
@@ -26,7 +26,12 @@ export class HighWatermarkWaitQueue {
 
   add(wait: HighWatermarkWaiter): void {
     this.dropSettled();
-    this.waits.push(wait);
+    // New records always belong at the end. An idempotent producer's retry waits for the offset of its original batch,
+    // which may precede other waiters.
+    let index = this.waits.length;
+    while (index > this.head && (this.waits[index - 1]?.requiredOffset ?? 0) > wait.requiredOffset) index--;
+    if (index === this.waits.length) this.waits.push(wait);
+    else this.waits.splice(index, 0, wait);
   }
 
   /**
