@@ -63,6 +63,10 @@ describe('resolveListeners', () => {
     [{ listeners: 'CONTROLLER://127.0.0.1:2' }, /must name one listener for clients/],
     [{ 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT' }, /No security protocol/],
     [{ 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:TLS' }, /No enum constant/],
+    [
+      { 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:constructor' },
+      /No enum constant/,
+    ],
   ])('rejects %o', (changes, message) => {
     expect(() => listeners(changes)).toThrow(message);
   });

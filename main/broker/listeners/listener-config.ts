@@ -115,7 +115,7 @@ function protocolMap(settings: BrokerSettings): (name: string) => SecurityProtoc
 }
 
 function isSecurityProtocol(text: string): text is SecurityProtocol {
-  return text in securityProtocols;
+  return Object.hasOwn(securityProtocols, text);
 }
 
 /** Looks up a broker setting by name. Returns null if the setting has no value. */

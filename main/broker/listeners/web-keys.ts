@@ -40,7 +40,7 @@ export class JwksCache {
     this.#options = options;
     const { url, disk } = options;
     if (url.protocol === 'file:') {
-      this.#keys = parseJwks(Buffer.from(disk.readFile(decodeURIComponent(url.pathname))).toString('utf8'));
+      this.#keys = parseJwks(Buffer.from(disk.readFile(filePathOf(url))).toString('utf8'));
     } else void this.#refresh();
   }
 
@@ -78,4 +78,9 @@ export class JwksCache {
     const { retryBackoffMs, retryBackoffMsMax } = this.#options;
     return Math.min(retryBackoffMs * 2 ** (this.#failureCount - 1), retryBackoffMsMax);
   }
+}
+
+/** Converts a `file:` URL to a path. Drops the slash that such a URL has before a Windows drive letter. */
+function filePathOf(url: URL): string {
+  return decodeURIComponent(url.pathname).replace(/^\/(?=[A-Za-z]:\/)/, '');
 }

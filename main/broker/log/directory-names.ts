@@ -7,6 +7,7 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const deletedDirectory = /^(.+)\.([0-9a-f]{32})-(delete|stray|future)$/;
+const partitionIdMax = 0x7fff_ffff;
 
 /** Parses `topic-3` or `topic-3.<32 hex digits>-<delete|stray|future>`. Returns null for any other name. */
 export function parsePartitionDirectory(name: string): {
@@ -18,7 +19,7 @@ export function parsePartitionDirectory(name: string): {
   const live = marked?.[1] ?? name;
   const dash = live.lastIndexOf('-');
   const digits = live.slice(dash + 1);
-  if (dash < 1 || !/^\d{1,10}$/.test(digits)) return null;
+  if (dash < 1 || !/^\d{1,10}$/.test(digits) || Number(digits) > partitionIdMax) return null;
   const topic = live.slice(0, dash);
   if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic)) return null;
   const mark = marked?.[3];

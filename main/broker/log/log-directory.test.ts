@@ -433,3 +433,11 @@ test("a promoted future log gets a zero-padded directory name if another topic's
   expect(readLogContents(directory.promoteFuture('orders', partition))).toEqual(['0:b']);
   expect(world.runtimeFor(3).disk.isDirectory('/node-3/orders-00')).toBe(true);
 });
+
+test('a directory whose partition number exceeds 32 bits is not opened as a log', () => {
+  const disk = newDisk();
+  format(disk);
+  disk.makeDirectory('/node-3/t-2147483647');
+  disk.makeDirectory('/node-3/t-2147483648');
+  expect([...open(disk).logs.keys()]).toEqual(['t-2147483647']);
+});
