@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { DeadlineQueue, deadlineTickMs } from './deadlines.ts';
+import { DeadlineQueue } from './deadlines.ts';
 
 function setUp(): { world: SimulatedWorld; queue: DeadlineQueue; fired: string[]; note: (name: string) => () => void } {
   const world = new SimulatedWorld({ seed: 1 });
@@ -18,7 +18,6 @@ describe('DeadlineQueue', () => {
     queue.schedule(500, note('b'));
     await world.run(2000);
     expect(fired).toEqual(['a@15', 'b@500', 'c@1000']);
-    expect(15 - 12).toBeLessThan(deadlineTickMs);
   });
 
   test('a cancelled action never runs, even if other actions share its tick', async () => {

@@ -4,7 +4,7 @@
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 /** The timer resolution. A deadline may fire this much late, but never early. A larger value means fewer buckets. */
-export const deadlineTickMs = 5;
+const deadlineTickMs = 5;
 
 export type Deadline = {
   readonly tick: number;

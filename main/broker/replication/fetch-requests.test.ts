@@ -154,7 +154,6 @@ describe('a consumer fetch', () => {
     expect(await code(at(0, Number.MAX_SAFE_INTEGER))).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
     expect(await code(at(0, 0, { currentLeaderEpoch: 5 }))).toBe(ErrorCode.UNKNOWN_LEADER_EPOCH);
     expect(await code(at(9, 0))).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-    cluster.controller.elect(cluster.key, toBrokerId(7));
   });
 
   test('fails with UNKNOWN_TOPIC_ID for an unknown topic id', async () => {
