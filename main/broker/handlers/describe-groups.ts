@@ -5,11 +5,10 @@
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeGroupsRequest, DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
-import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
+import { withGroupOperations } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 /**
@@ -33,15 +32,6 @@ export function createDescribeGroupsHandler({
       const chunk = requested.slice(from, from + groupsPerIteration);
       described.push(...(await Promise.all(chunk.map((groupId) => groups.describeGroup(groupId, context.apiVersion)))));
     }
-    return {
-      groups: described.map((group) => {
-        const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-        const includesOperations = isSuccess && request.includeAuthorizedOperations;
-        return {
-          ...group,
-          authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
-        };
-      }),
-    };
+    return { groups: described.map((group) => withGroupOperations(group, request.includeAuthorizedOperations)) };
   };
 }

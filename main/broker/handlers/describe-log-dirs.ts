@@ -12,6 +12,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { DescribedLog } from '../replication/replica-directories.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 export type DescribeLogDirsDependencies = { readonly replicas: ReplicaManager };
 
@@ -34,13 +35,7 @@ export function createDescribeLogDirsHandler(
 }
 
 function describe(directory: LogDirectory, logs: readonly DescribedLog[]): Result {
-  const byTopic = new Map<string, DescribedLog[]>();
-  for (const each of logs) {
-    const ofTopic = byTopic.get(each.log.topic);
-    if (ofTopic === undefined) byTopic.set(each.log.topic, [each]);
-    else ofTopic.push(each);
-  }
-  const topics = [...byTopic].map(([name, ofTopic]) => ({
+  const topics = [...groupBy(logs, ({ log }) => log.topic)].map(([name, ofTopic]) => ({
     name,
     partitions: ofTopic.map(({ log, isFuture, offsetLag }) => ({
       partitionIndex: log.partition,

@@ -9,7 +9,7 @@ import type {
   ShareGroupDescribeResponse,
 } from '../../wire/protocol/messages/share-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
+import { withGroupOperations } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createShareGroupDescribeHandler(
@@ -20,13 +20,7 @@ export function createShareGroupDescribeHandler(
     const described = limitRepeatedNames(groupIds).map(async (groupId) => {
       if ('errorCode' in shares) return { groupId, ...shares };
       if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID as number };
-      const group = await shares.describe(groupId);
-      const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const includesOperations = isSuccess && includeAuthorizedOperations;
-      return {
-        ...group,
-        authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
-      };
+      return withGroupOperations(await shares.describe(groupId), includeAuthorizedOperations);
     });
     return { groups: await Promise.all(described) };
   };

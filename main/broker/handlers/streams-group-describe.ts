@@ -9,7 +9,7 @@ import type {
   StreamsGroupDescribeResponse,
 } from '../../wire/protocol/messages/streams-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
+import { withGroupOperations } from './authorized-operations.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
@@ -25,15 +25,9 @@ export function createStreamsGroupDescribeHandler({
     if (!servesStreamsGroups(offered)) return refused(ErrorCode.UNSUPPORTED_VERSION);
     const { streams } = groups;
     if (streams === null) return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    const described = limitRepeatedNames(groupIds).map(async (groupId) => {
-      const group = await streams.describe(groupId);
-      const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const includesOperations = isSuccess && includeAuthorizedOperations;
-      return {
-        ...group,
-        authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
-      };
-    });
+    const described = limitRepeatedNames(groupIds).map(async (groupId) =>
+      withGroupOperations(await streams.describe(groupId), includeAuthorizedOperations),
+    );
     return { groups: await Promise.all(described) };
   };
 }

@@ -14,6 +14,7 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { AppendTarget } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 export type WriteTxnMarkersDependencies = {
   readonly replicas: ReplicaManager;
@@ -108,11 +109,8 @@ function typeOf({ transactionResult }: Marker): 'COMMIT' | 'ABORT' {
 }
 
 function byTopic(rows: readonly Row[]) {
-  const topics = new Map<string, { partitionIndex: number; errorCode: number }[]>();
-  for (const { topic, partitionIndex, errorCode } of rows) {
-    const partitions = topics.get(topic) ?? [];
-    topics.set(topic, partitions);
-    partitions.push({ partitionIndex, errorCode });
-  }
-  return [...topics].map(([name, partitions]) => ({ name, partitions }));
+  return [...groupBy(rows, ({ topic }) => topic)].map(([name, ofTopic]) => ({
+    name,
+    partitions: ofTopic.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),
+  }));
 }

@@ -4,6 +4,7 @@
 import { InvalidSettingsError, type BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { Endpoint } from '../metadata/cluster-image.ts';
 import { StartupError } from '../startup-error.ts';
+import { parseListSetting } from '../metadata/configs/config-definition.ts';
 
 /** The security protocol ids used in broker and controller registrations. */
 const securityProtocols = { PLAINTEXT: 0, SSL: 1, SASL_PLAINTEXT: 2, SASL_SSL: 3 } as const;
@@ -83,9 +84,7 @@ function interBrokerListenerName(settings: BrokerSettings): string {
 
 /** Parses the `NAME://host:port` entries of `listeners` or `advertised.listeners`. */
 function parseListeners(text: string): ListenerAddress[] {
-  return text
-    .split(',')
-    .map((entry) => entry.trim())
+  return parseListSetting(text)
     .filter((entry) => entry !== '')
     .map((entry) => {
       const match = /^([A-Za-z0-9_]+):\/\/\[?([^\]]*?)\]?:(\d+)$/.exec(entry);

@@ -13,6 +13,7 @@ import {
   type SettingSource,
 } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
+import { parseListSetting } from '../metadata/configs/config-definition.ts';
 
 /** Reads a listener's identity and trust settings. Throws StartupError if a setting is invalid. */
 export function readTlsSettings(reader: ListenerSettingReader): TlsSettings & { readonly identity: TlsIdentity } {
@@ -258,10 +259,7 @@ export class ListenerSettingReader {
   }
 
   list(setting: string): string[] {
-    return (this.text(setting) ?? '')
-      .split(',')
-      .map((each) => each.trim())
-      .filter((each) => each !== '');
+    return parseListSetting(this.text(setting) ?? '').filter((each) => each !== '');
   }
 
   file(setting: string): Uint8Array {
