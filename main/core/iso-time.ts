@@ -1,5 +1,5 @@
-// Converts between epoch milliseconds and ISO 8601. Using Date is allowed here, because this module never reads the
-// clock. Pure.
+// Converts between epoch milliseconds and text, mainly ISO 8601. Using Date is allowed here, because this module never
+// reads the clock. Pure.
 
 /** Formats a time as ISO 8601, or returns null if it is outside the range of dates. */
 export function formatIsoTime(wallMs: number): string | null {
@@ -14,4 +14,10 @@ export function formatIsoTime(wallMs: number): string | null {
 export function parseIsoTimeMs(text: string): number | null {
   const wallMs = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(wallMs) ? null : wallMs;
+}
+
+/** Formats a time like Java's Date.toString in UTC, such as `Sun Nov 22 14:52:44 UTC 2026`. */
+export function formatJavaDate(wallMs: number): string {
+  const [weekday, day, month, year, time] = new Date(wallMs).toUTCString().split(/,? /);
+  return `${weekday} ${month} ${day} ${time} UTC ${year}`;
 }

@@ -113,11 +113,7 @@ export class IndexFile {
 
   /** Discards all entries and truncates the file. */
   reset(): void {
-    this.#pendingCount = 0;
-    this.#count = 0;
-    this.#blockFirst = -1;
-    this.#blockCount = 0;
-    this.#isPreallocated = false;
+    this.forget();
     this.#isOutdated = false;
     this.file.getForWrite().truncate(0);
   }
@@ -177,14 +173,7 @@ export class IndexFile {
       return entry.every((byte) => byte === 0);
     };
     if (entries === 0 || !isZero(entries - 1)) return entries;
-    let low = 0;
-    let high = entries - 1;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (isZero(middle)) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return binarySearchBoundary(entries - 1, (index) => !isZero(index));
   }
 }
 

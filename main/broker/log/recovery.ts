@@ -14,7 +14,7 @@ import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/i
 import type { Journal } from '../../core/journal.ts';
 import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
 import { forEachStoredBatch } from './log-file.ts';
-import type { LogConfig } from './log-config.ts';
+import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { ProducerSnapshots, parseSnapshotOffsets } from './producer-snapshots.ts';
@@ -34,16 +34,10 @@ import {
 } from './segment-names.ts';
 import { UnsyncedChangeMarkers } from './unsynced-markers.ts';
 
-export type RecoveryOptions = {
-  readonly environment: SegmentEnvironment;
-  readonly directory: string;
-  readonly config: LogConfig;
-  readonly recoveryPoint: Offset;
-  readonly logStartOffset: Offset;
-  readonly hadCleanShutdown: boolean;
-  /** True if the machine has not lost power since the previous process opened the log. */
-  readonly hasKeptPower?: boolean;
-};
+export type RecoveryOptions = Pick<
+  PartitionLogOptions,
+  'directory' | 'config' | 'recoveryPoint' | 'logStartOffset' | 'hadCleanShutdown' | 'hasKeptPower'
+> & { readonly environment: SegmentEnvironment };
 
 /** The state that is known before recovery starts, including the epochs loaded from leader-epoch-checkpoint. */
 export type PreloadedLogState = {

@@ -3,6 +3,7 @@
 
 import { present } from '../../core/assert.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
+import { binarySearchBoundary } from './index-file.ts';
 import type { AbortedTransaction, SegmentSummary } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
@@ -52,14 +53,9 @@ export class SegmentList {
 
   /** Index of the last segment whose base offset is at most `offset`, or 0 if there is none. */
   floorIndex(offset: number): number {
-    let low = 0;
-    let high = this.#segments.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#segments[middle]?.baseOffset ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return Math.max(0, low - 1);
+    const segments = this.#segments;
+    const after = binarySearchBoundary(segments.length, (index) => (segments[index]?.baseOffset ?? 0) <= offset);
+    return Math.max(0, after - 1);
   }
 
   /**

@@ -7,6 +7,7 @@
 
 import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
+import { binarySearchBoundary } from './index-file.ts';
 
 /**
  * The default cache size per node. The same bytes are in the page cache, so this cache only saves copies and system
@@ -230,14 +231,8 @@ export class LogTailCache {
   }
 
   #find(offset: number): number {
-    let low = this.#head;
-    let high = this.#entries.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#entries[middle]?.nextOffset ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    const isBefore = (index: number): boolean => (this.#entries[this.#head + index]?.nextOffset ?? 0) <= offset;
+    return this.#head + binarySearchBoundary(this.#entries.length - this.#head, isBefore);
   }
 }
 
