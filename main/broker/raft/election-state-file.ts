@@ -9,6 +9,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { ElectionState } from './quorum-types.ts';
+import { nodeIdOrNull } from './wire-messages.ts';
 
 export function electionFilePath(directory: string): string {
   return `${directory}/quorum-state`;
@@ -71,14 +72,10 @@ export function parseElectionState(text: string): ElectionState {
   const directoryId = fields['votedDirectoryId'];
   return {
     epoch,
-    leader: idOrNull(integerField(fields, 'leaderId')),
-    votedFor: idOrNull(integerField(fields, 'votedId')),
+    leader: nodeIdOrNull(integerField(fields, 'leaderId')),
+    votedFor: nodeIdOrNull(integerField(fields, 'votedId')),
     votedDirectory: typeof directoryId === 'string' && directoryId !== zeroUuid ? directoryId : null,
   };
-}
-
-function idOrNull(id: number): number | null {
-  return id < 0 ? null : id;
 }
 
 function integerField(fields: Readonly<Record<string, unknown>>, name: string): number {

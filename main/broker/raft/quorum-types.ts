@@ -171,8 +171,6 @@ export type QuorumInput =
   | { readonly type: 'appended' }
   /** A `flush` effect has completed: all records before `endOffset` survive a power loss. */
   | { readonly type: 'flushed'; readonly flush: number; readonly endOffset: number }
-  /** A local snapshot was created, and older snapshots and segments may have been deleted. */
-  | { readonly type: 'logStartChanged' }
   | { readonly type: 'resign'; readonly epoch: number; readonly reason: string }
   | { readonly type: 'shutdown' };
 

@@ -112,7 +112,6 @@ export class QuorumStateMachine {
     const core = this.#core;
     switch (input.type) {
       case 'tick':
-      case 'logStartChanged':
         return;
       case 'request':
         return this.#onRequest(input.token, input.request);

@@ -3,7 +3,7 @@
 // throughout. Once the faults stop, the quorum must converge without losing a committed record.
 
 import { describe, expect, it } from 'vitest';
-import { RaftGroup, type RaftGroupOptions, type RaftGroupMember } from './raft-group.test-kit.ts';
+import { RaftGroup, snapshot, type RaftGroupOptions } from './raft-group.test-kit.ts';
 
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
@@ -85,12 +85,6 @@ function act(group: RaftGroup, id: number, random: RaftGroup['world']['random'])
         group.start(id);
       }
   }
-}
-
-function snapshot(member: RaftGroupMember): void {
-  const { node, listener } = member;
-  if (listener.nextOffset === 0) return;
-  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
 const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);

@@ -9,16 +9,7 @@ import { FilePool } from '../log/file-pool.ts';
 import { DeferredWriteQueue } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { latestStableVersion } from '../../wire/protocol/api-keys.ts';
-import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
-import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
-import { beginQuorumEpochApi } from '../../wire/protocol/messages/begin-quorum-epoch.ts';
-import { endQuorumEpochApi } from '../../wire/protocol/messages/end-quorum-epoch.ts';
-import { fetchSnapshotApi } from '../../wire/protocol/messages/fetch-snapshot.ts';
-import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
-import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
-import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
-import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import type { Api } from '../../wire/protocol/schema.ts';
+import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { uuidFromBytes } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Disk } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -28,7 +19,6 @@ import {
   type LeaderAndEpoch,
   type OffsetAndEpoch,
   type RaftApiName,
-  type RaftApis,
   type RaftConfig,
   type RaftListener,
   type RaftTransport,
@@ -38,18 +28,7 @@ import {
 import { buildSnapshotFooterBatch, buildSnapshotHeaderBatch } from './control-batches.ts';
 import { RaftNode } from './raft-node.ts';
 import { toVotersRecord, VoterSet } from './voter-set.ts';
-
-const apis: { readonly [Name in RaftApiName]: Api<RaftApis[Name]['request'], RaftApis[Name]['response']> } = {
-  vote: voteApi,
-  beginQuorumEpoch: beginQuorumEpochApi,
-  endQuorumEpoch: endQuorumEpochApi,
-  fetch: fetchApi,
-  fetchSnapshot: fetchSnapshotApi,
-  addRaftVoter: addRaftVoterApi,
-  removeRaftVoter: removeRaftVoterApi,
-  updateRaftVoter: updateRaftVoterApi,
-  apiVersions: apiVersionsApi,
-};
+import { raftApis } from './wire-apis.ts';
 
 export type RaftGroupOptions = {
   readonly seed: number | string;
@@ -445,7 +424,7 @@ export class RaftGroup {
         const target = toBrokerId(Number(/^node-(\d+)$/.exec(to.host)?.[1]));
         this.beforeSend?.(from, target, name, request);
         const { clock } = this.world.runtimeFor(from);
-        const api = apis[name];
+        const api = raftApis[name];
         const version = latestStableVersion(api as Api);
         const bytes = api.request.encodeToBuffer(version, request);
         return new Promise((resolve, reject) => {
@@ -474,7 +453,7 @@ export class RaftGroup {
       });
     };
     if (!this.members.has(to)) return refuse();
-    const api = apis[name];
+    const api = raftApis[name];
     const version = latestStableVersion(api as Api);
     const { clock } = this.world.runtimeFor(to);
     clock.at(this.world.nowMs + this.#delayMs(), () => {
@@ -482,7 +461,7 @@ export class RaftGroup {
       if (member === undefined) return;
       if (name === 'apiVersions') {
         const supportedFeatures = [{ name: 'kraft.version', minVersion: 0, maxVersion: 1 }];
-        return reply(apiVersionsApi.response.encodeToBuffer(version, { supportedFeatures }));
+        return reply(raftApis.apiVersions.response.encodeToBuffer(version, { supportedFeatures }));
       }
       const handle = member.node.requests[name].bind(member.node.requests) as (request: unknown) => unknown;
       const response = handle(api.request.decodeFrom(request, version));
@@ -491,4 +470,15 @@ export class RaftGroup {
       else respond(response);
     });
   }
+}
+
+/** Encodes and decodes a request, which fills in the defaults of omitted fields. */
+export function withDefaults<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
+  return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
+}
+
+/** Makes a member write a snapshot of the records that its listener has received, if there are any. */
+export function snapshot({ node, listener }: RaftGroupMember): void {
+  if (listener.nextOffset === 0) return;
+  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }

@@ -259,7 +259,8 @@ export class RaftNode<R> {
       this.#voterHistory.forgetBefore(this.#log.earliestSnapshotId?.offset ?? 0);
     });
     this.#snapshotPolicy.snapshotMade(timestampMs);
-    this.#handleInput({ type: 'logStartChanged' });
+    // Run a step, because retention may have deleted older snapshots and segments.
+    this.#handleInput({ type: 'tick' });
   }
 
   /** Resigns if this node is the leader in `epoch`, and asks the most up-to-date follower to start an election. */

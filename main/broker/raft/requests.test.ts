@@ -10,13 +10,8 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { RaftGroup, type RaftGroupMember } from './raft-group.test-kit.ts';
-
-/** Encodes and decodes a request, which fills in the defaults of omitted fields. */
-function request<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
-  return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
-}
+import type { Writable } from '../../wire/protocol/schema.ts';
+import { RaftGroup, withDefaults, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 async function settled(): Promise<{
   group: RaftGroup;
@@ -52,7 +47,7 @@ describe('raft request validation', () => {
   it('rejects a wrong cluster id, a missing partition and another topic', async () => {
     const { leader, epoch } = await settled();
     const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
-      leader.node.requests.vote(request(voteApi, body));
+      leader.node.requests.vote(withDefaults(voteApi, body));
     expect(await vote(voteBody('other', metadataTopicName, epoch))).toEqual({
       errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID,
     });
@@ -65,7 +60,7 @@ describe('raft request validation', () => {
 
   it('rejects an older epoch, and returns the current leader and its endpoint', async () => {
     const { leader, follower } = await settled();
-    const response = await follower.node.requests.vote(request(voteApi, voteBody(null, metadataTopicName, 0)));
+    const response = await follower.node.requests.vote(withDefaults(voteApi, voteBody(null, metadataTopicName, 0)));
     expect(response).toMatchObject({
       topics: [{ partitions: [{ errorCode: ErrorCode.FENCED_LEADER_EPOCH, leaderId: leader.node.nodeId }] }],
       nodeEndpoints: [{ nodeId: leader.node.nodeId, port: 9093 }],
@@ -74,7 +69,7 @@ describe('raft request validation', () => {
 
   it('rejects a fetch sent to a follower or with an unknown topic id', async () => {
     const { leader, follower, epoch } = await settled();
-    const atFollower = await follower.node.requests.fetch(request(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
+    const atFollower = await follower.node.requests.fetch(withDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     expect(atFollower).toMatchObject({
       responses: [
         {
@@ -88,14 +83,18 @@ describe('raft request validation', () => {
         },
       ],
     });
-    const unknown = await leader.node.requests.fetch(request(fetchApi, fetchBody('9s2TR477Rue951-uql9d_g', epoch, 0)));
+    const unknown = await leader.node.requests.fetch(
+      withDefaults(fetchApi, fetchBody('9s2TR477Rue951-uql9d_g', epoch, 0)),
+    );
     expect(unknown).toMatchObject({ responses: [{ partitions: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] }] });
   });
 
   it('rejects requests after the node has shut down', async () => {
     const { group, leader, epoch } = await settled();
     await group.world.settle(leader.node.shutdown(1000));
-    const response = await leader.node.requests.vote(request(voteApi, voteBody(null, metadataTopicName, epoch + 5)));
+    const response = await leader.node.requests.vote(
+      withDefaults(voteApi, voteBody(null, metadataTopicName, epoch + 5)),
+    );
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.BROKER_NOT_AVAILABLE }] }] });
   });
 
@@ -103,7 +102,7 @@ describe('raft request validation', () => {
     const { leader, follower, epoch } = await settled();
     const partition = { currentLeaderEpoch: epoch, snapshotId: { endOffset: 7, epoch: 1 } };
     const body = { replicaId: follower.node.nodeId, topics: [{ name: metadataTopicName, partitions: [partition] }] };
-    const response = await leader.node.requests.fetchSnapshot(request(fetchSnapshotApi, body));
+    const response = await leader.node.requests.fetchSnapshot(withDefaults(fetchSnapshotApi, body));
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.SNAPSHOT_NOT_FOUND }] }] });
   });
 });
@@ -111,7 +110,7 @@ describe('raft request validation', () => {
 describe('a fetcher that is not a replica', () => {
   it('can read the metadata log', async () => {
     const { leader, epoch } = await settled();
-    const response = await leader.node.requests.fetch(request(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
+    const response = await leader.node.requests.fetch(withDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     const bytes = fetchApi.response.encodeToBuffer(18, response);
     const partition = fetchApi.response.decodeFrom(bytes, 18).responses[0]?.partitions[0];
     expect(partition?.errorCode).toBe(ErrorCode.NONE);
@@ -125,7 +124,7 @@ describe('DescribeQuorum', () => {
 
   it('returns the voters and observers with their replication progress', async () => {
     const { group, leader } = await settled();
-    const response = leader.node.requests.describeQuorum(request(describeQuorumApi, body), 2);
+    const response = leader.node.requests.describeQuorum(withDefaults(describeQuorumApi, body), 2);
     const partition = response.topics?.[0]?.partitions?.[0];
     expect(partition).toMatchObject({ errorCode: ErrorCode.NONE, leaderId: leader.node.nodeId, highWatermark: 2 });
     expect(partition?.currentVoters?.map((voter) => [voter.replicaId, voter.logEndOffset])).toEqual([
@@ -143,7 +142,7 @@ describe('DescribeQuorum', () => {
 
   it('returns NOT_LEADER_OR_FOLLOWER on a follower', async () => {
     const { leader, follower } = await settled();
-    const response = follower.node.requests.describeQuorum(request(describeQuorumApi, body), 2);
+    const response = follower.node.requests.describeQuorum(withDefaults(describeQuorumApi, body), 2);
     expect(response.topics?.[0]?.partitions?.[0]).toMatchObject({
       errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER,
       leaderId: leader.node.nodeId,
@@ -153,14 +152,14 @@ describe('DescribeQuorum', () => {
   it('returns UNKNOWN_TOPIC_OR_PARTITION for any other topic', async () => {
     const { leader } = await settled();
     const other = { topics: [{ topicName: 'other', partitions: [{ partitionIndex: 0 }] }] };
-    const response = leader.node.requests.describeQuorum(request(describeQuorumApi, other), 2);
+    const response = leader.node.requests.describeQuorum(withDefaults(describeQuorumApi, other), 2);
     expect(response.topics?.[0]?.partitions?.[0]?.errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   });
 });
 
 describe('voter changes', () => {
   const update = (epoch: number, voterId: number, name = 'CONTROLLER') =>
-    request(updateRaftVoterApi, {
+    withDefaults(updateRaftVoterApi, {
       clusterId: 'test-cluster',
       currentLeaderEpoch: epoch,
       voterId,
@@ -190,9 +189,9 @@ describe('voter changes', () => {
     });
     const key = { voterId: 4, voterDirectoryId: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const listeners = [{ name: 'CONTROLLER', host: 'node-4', port: 9093 }];
-    const add = request(addRaftVoterApi, { clusterId: null, ...key, listeners });
+    const add = withDefaults(addRaftVoterApi, { clusterId: null, ...key, listeners });
     expect(requests.addRaftVoter(add)).toEqual(unsupported('adding'));
-    expect(requests.removeRaftVoter(request(removeRaftVoterApi, { clusterId: null, ...key }))).toEqual(
+    expect(requests.removeRaftVoter(withDefaults(removeRaftVoterApi, { clusterId: null, ...key }))).toEqual(
       unsupported('removing'),
     );
   });

@@ -6,18 +6,19 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { addRaftVoterApi, type AddRaftVoterResponse } from '../../wire/protocol/messages/add-raft-voter.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { RaftGroup, type RaftGroupOptions, type RaftGroupMember } from './raft-group.test-kit.ts';
+import type { Writable } from '../../wire/protocol/schema.ts';
+import {
+  RaftGroup,
+  snapshot,
+  withDefaults,
+  type RaftGroupOptions,
+  type RaftGroupMember,
+} from './raft-group.test-kit.ts';
 
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
 
 type ChangeResponse = Writable<AddRaftVoterResponse>;
-
-function request<Q, P>(api: Api<Q, P>, body: Writable<Q>): Q {
-  const version = api.versions.max;
-  return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
-}
 
 function dynamicGroup(options: Partial<RaftGroupOptions> & { readonly seed: number | string }): RaftGroup {
   return new RaftGroup({ voterCount: 3, observerCount: 1, delayMaxMs: 2, dynamic: {}, ...options });
@@ -42,7 +43,7 @@ function add(
   more: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId), listeners: listenersOf(voterId) };
-  return to.node.requests.addRaftVoter(request(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }));
+  return to.node.requests.addRaftVoter(withDefaults(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }));
 }
 
 function remove(
@@ -53,7 +54,7 @@ function remove(
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId) };
   return to.node.requests.removeRaftVoter(
-    request(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
+    withDefaults(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
   );
 }
 
@@ -371,7 +372,7 @@ describe('UpdateRaftVoter', () => {
     const id = leader.node.nodeId === 1 ? 2 : 1;
     const update = (voterId: number, directoryId: string) =>
       leader.node.requests.updateRaftVoter(
-        request(updateRaftVoterApi, {
+        withDefaults(updateRaftVoterApi, {
           clusterId: 'test-cluster',
           currentLeaderEpoch: leader.node.report().epoch,
           voterId,
@@ -455,11 +456,6 @@ function act(group: RaftGroup, id: number): void {
     default:
       if (!isRunning) group.start(id);
   }
-}
-
-function snapshot({ node, listener }: RaftGroupMember): void {
-  if (listener.nextOffset === 0) return;
-  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
 describe('voter changes under random faults', () => {

@@ -22,7 +22,7 @@ import type {
   UpdateVoterRequest,
   KraftVersionsResponse,
 } from './quorum-types.ts';
-import { directoryIdOrNull, raftErrorFromCode, leaderIdOrNull, type RaftMessageContext } from './wire-messages.ts';
+import { directoryIdOrNull, raftErrorFromCode, nodeIdOrNull, type RaftMessageContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedVoterChange<A> =
@@ -156,7 +156,7 @@ export function parseUpdateVoterResponse(response: UpdateRaftVoterResponse): Vot
     error: raftErrorFromCode(response.errorCode),
     message: null,
     epoch,
-    leader: leaderIdOrNull(leaderId),
+    leader: nodeIdOrNull(leaderId),
   };
 }
 

@@ -75,7 +75,7 @@ export function raftErrorFromCode(code: number): RaftError {
   return errorOfCode.get(code) ?? 'OTHER';
 }
 
-export function leaderIdOrNull(id: number): number | null {
+export function nodeIdOrNull(id: number): number | null {
   return id < 0 ? null : id;
 }
 
@@ -361,7 +361,7 @@ export function parseVoteResponse(response: VoteResponse): QuorumVoteResponse | 
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId, voteGranted: granted } = partition;
-  return { api: 'vote', error: raftErrorFromCode(errorCode), epoch, leader: leaderIdOrNull(leaderId), granted };
+  return { api: 'vote', error: raftErrorFromCode(errorCode), epoch, leader: nodeIdOrNull(leaderId), granted };
 }
 
 export function parseEpochResponse(
@@ -371,7 +371,7 @@ export function parseEpochResponse(
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId } = partition;
-  return { api, error: raftErrorFromCode(errorCode), epoch, leader: leaderIdOrNull(leaderId) };
+  return { api, error: raftErrorFromCode(errorCode), epoch, leader: nodeIdOrNull(leaderId) };
 }
 
 export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse | null {
@@ -382,7 +382,7 @@ export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse
     api: 'fetch',
     error: raftErrorFromCode(errorCode),
     epoch: currentLeader.leaderEpoch,
-    leader: leaderIdOrNull(currentLeader.leaderId),
+    leader: nodeIdOrNull(currentLeader.leaderId),
     highWatermark,
     records: parseCompleteBatches(partition.records),
     divergingEpoch: divergingEpoch.epoch < 0 ? null : { offset: divergingEpoch.endOffset, epoch: divergingEpoch.epoch },
@@ -414,7 +414,7 @@ export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): Quo
     api: 'fetchSnapshot',
     error: raftErrorFromCode(errorCode),
     epoch: currentLeader.leaderEpoch,
-    leader: leaderIdOrNull(currentLeader.leaderId),
+    leader: nodeIdOrNull(currentLeader.leaderId),
     snapshotId: { offset: snapshotId.endOffset, epoch: snapshotId.epoch },
     sizeBytes,
     position,

@@ -2,32 +2,9 @@
 // queues behind one.
 
 import { NodeConnections, type NodeConnectionsOptions } from '../../wire/net/node-connections.ts';
-import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
-import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
-import { beginQuorumEpochApi } from '../../wire/protocol/messages/begin-quorum-epoch.ts';
-import { endQuorumEpochApi } from '../../wire/protocol/messages/end-quorum-epoch.ts';
-import { fetchSnapshotApi } from '../../wire/protocol/messages/fetch-snapshot.ts';
-import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
-import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
-import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
-import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import type { Api } from '../../wire/protocol/schema.ts';
-import type { RaftApiName, RaftApis, RaftTransport, Voter } from '../raft/contract.ts';
+import type { RaftTransport, Voter } from '../raft/contract.ts';
+import { raftApis } from '../raft/wire-apis.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-
-const apis: {
-  readonly [Name in RaftApiName]: Api<RaftApis[Name]['request'], RaftApis[Name]['response']>;
-} = {
-  vote: voteApi,
-  beginQuorumEpoch: beginQuorumEpochApi,
-  endQuorumEpoch: endQuorumEpochApi,
-  fetch: fetchApi,
-  fetchSnapshot: fetchSnapshotApi,
-  addRaftVoter: addRaftVoterApi,
-  removeRaftVoter: removeRaftVoterApi,
-  updateRaftVoter: updateRaftVoterApi,
-  apiVersions: apiVersionsApi,
-};
 
 export type NetworkRaftTransport = RaftTransport & { close(): void };
 
@@ -67,7 +44,7 @@ export function createRaftTransport({ runtime, nodeId, ...shared }: RaftTranspor
     send: (to, name, request, timeoutMs) => {
       addresses.set(to.id, to);
       const isFetch = name === 'fetch' || name === 'fetchSnapshot';
-      return (isFetch ? fetches : elections).send(to.id, apis[name], request, { timeoutMs });
+      return (isFetch ? fetches : elections).send(to.id, raftApis[name], request, { timeoutMs });
     },
     close: () => {
       elections.closeAll();

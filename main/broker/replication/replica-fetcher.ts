@@ -189,11 +189,15 @@ export class ReplicaFetcher {
   }
 
   private delayEntry(entry: FollowedPartition): void {
-    this.leaveReady(entry, 'delayed');
-    const { clock, config, deadlines } = this.options;
-    const backoffMs = Math.min(firstBackoffMs * 2 ** entry.failureCount, config.replicaFetchBackoffMs);
+    const backoffMs = Math.min(firstBackoffMs * 2 ** entry.failureCount, this.options.config.replicaFetchBackoffMs);
     entry.failureCount++;
-    entry.delay = deadlines.schedule(clock.monotonicMs() + backoffMs, () => {
+    this.pauseEntry(entry, backoffMs);
+  }
+
+  private pauseEntry(entry: FollowedPartition, pauseMs: number): void {
+    this.leaveReady(entry, 'delayed');
+    const { clock, deadlines } = this.options;
+    entry.delay = deadlines.schedule(clock.monotonicMs() + pauseMs, () => {
       entry.delay = null;
       this.enterReady(entry);
       this.fetchIfNeeded();
@@ -422,18 +426,12 @@ export class ReplicaFetcher {
 
   /** Charges the bytes to the follower quota, and pauses a throttled replica while the quota is exceeded. */
   private throttleEntry(entry: FollowedPartition, bytes: number): void {
-    const { throttle, nodeId, deadlines, clock } = this.options;
+    const { throttle, nodeId } = this.options;
     const { topic, partition } = entry.partition;
     if (throttle?.isThrottled(topic, partition, nodeId) !== true) return;
     throttle.record(bytes);
     const waitMs = Math.min(throttle.waitMs(), throttlePauseMaxMs);
-    if (waitMs === 0) return;
-    this.leaveReady(entry, 'delayed');
-    entry.delay = deadlines.schedule(clock.monotonicMs() + waitMs, () => {
-      entry.delay = null;
-      this.enterReady(entry);
-      this.fetchIfNeeded();
-    });
+    if (waitMs !== 0) this.pauseEntry(entry, waitMs);
   }
 
   /**

@@ -152,7 +152,7 @@ export class ReplicaManager implements PartitionHost {
       onDirectoryFailed: options.onDirectoryFailed ?? (() => undefined),
       onDiskError: (error) => this.diskFailed(error, null),
     });
-    const onStorageError = (partition: Partition, error: DiskError): void => this.storageFailed(partition, error);
+    const onStorageError = (partition: Partition, error: DiskError): void => this.diskFailed(error, partition);
     this.appends = new LeaderAppender({
       clock,
       deadlines: this.deadlines,
@@ -269,7 +269,7 @@ export class ReplicaManager implements PartitionHost {
         brokerEpoch,
         throttle: this.options.throttles?.follower ?? null,
         onBytes: (count) => (this.counters.replicationBytesIn += count),
-        onStorageError: (partition, error) => this.storageFailed(partition, error),
+        onStorageError: (partition, error) => this.diskFailed(error, partition),
         afterEvent: () => this.endEvent(),
       });
       this.fetchers.set(leader, fetcher);
@@ -504,7 +504,7 @@ export class ReplicaManager implements PartitionHost {
     } catch (error) {
       if (error instanceof LogError) throw new ReplicationError(error.errorCode, error.message);
       if (!(error instanceof DiskError)) throw error;
-      this.storageFailed(partition, error);
+      this.diskFailed(error, partition);
       throw new ReplicationError(ErrorCode.KAFKA_STORAGE_ERROR, error.message);
     }
   }
@@ -569,10 +569,6 @@ export class ReplicaManager implements PartitionHost {
   private endEvent(): void {
     this.fetches.wakeAll();
     if (this.inSyncTimer === null) this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
-  }
-
-  private storageFailed(partition: Partition, error: DiskError): void {
-    this.diskFailed(error, partition);
   }
 
   /** Handles a disk error from background work: a flush, a checkpoint or maintenance. */

@@ -2,7 +2,7 @@
 // settings, including synonyms in other units (log.retention.ms, .minutes, .hours). Callers supply the configured
 // values.
 
-import { assert, present } from '../../../core/assert.ts';
+import { present } from '../../../core/assert.ts';
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerConfigDefinitions } from './broker-config-definitions.ts';
 import { clientMetricsConfigDefinitions } from './client-metrics-config-definitions.ts';
@@ -199,7 +199,5 @@ export function effectiveTopicConfig(
 }
 
 export function requireConfigDefinition(definitions: Table, name: string): ConfigDefinition {
-  const definition = present(definitions.get(name), `definition of ${name}`);
-  assert(definition.name === name, `definition under the wrong name: ${name}`);
-  return definition;
+  return present(definitions.get(name), `definition of ${name}`);
 }
