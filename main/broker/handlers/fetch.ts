@@ -9,11 +9,10 @@ import type { AccessControl } from '../access/access.ts';
 import { createFetchAccessCheck } from '../access/guards/records.ts';
 import { toTopicId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';
-import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import { LeaderHints } from './leader-hints.ts';
+import { isLedElsewhere, LeaderHints } from './leader-hints.ts';
 
 export type FetchCounters = { fetchRequests: number };
 
@@ -66,8 +65,4 @@ function withLeaderHints(
     }),
   }));
   return { ...response, responses: hinted, nodeEndpoints: isFollower ? [] : hints.nodeEndpoints };
-}
-
-function isLedElsewhere({ errorCode }: { readonly errorCode?: number | undefined }): boolean {
-  return errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER || errorCode === ErrorCode.FENCED_LEADER_EPOCH;
 }

@@ -4,6 +4,7 @@
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import type { ClusterMetadata } from '../replication/contract.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 
 export type LeaderHint = { readonly leaderId: number; readonly leaderEpoch: number };
 export type NodeEndpoint = {
@@ -12,6 +13,11 @@ export type NodeEndpoint = {
   readonly port: number;
   readonly rack: string | null;
 };
+
+/** Whether a partition's error calls for a leader hint. */
+export function isLedElsewhere({ errorCode }: { readonly errorCode?: number | undefined }): boolean {
+  return errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER || errorCode === ErrorCode.FENCED_LEADER_EPOCH;
+}
 
 export class LeaderHints {
   private readonly replicas: ReplicaManager;

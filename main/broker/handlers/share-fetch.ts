@@ -13,7 +13,7 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { ShareAccessCheck } from '../share-delivery/share-requests.ts';
 import type { ShareServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
-import { LeaderHints } from './leader-hints.ts';
+import { isLedElsewhere, LeaderHints } from './leader-hints.ts';
 
 export type ShareFetchDependencies = {
   readonly shares: ShareServices;
@@ -60,9 +60,7 @@ export function addShareLeaderHints<Response extends { readonly responses?: read
   const responses = response.responses?.map((topic) => ({
     ...topic,
     partitions: topic.partitions?.map((row) => {
-      if (row.errorCode !== ErrorCode.NOT_LEADER_OR_FOLLOWER && row.errorCode !== ErrorCode.FENCED_LEADER_EPOCH) {
-        return row;
-      }
+      if (!isLedElsewhere(row)) return row;
       const currentLeader = hints.leaderOf(toTopicId(topic.topicId ?? ''), '', row.partitionIndex ?? -1);
       return { ...row, currentLeader };
     }),

@@ -7,7 +7,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { append, readLogContents, createManualClock, record, startMs, type ManualClock } from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
-import { formatLogDirectory, LogDirectory, readMetaProperties } from './log-directory.ts';
+import { formatLogDirectory, LogDirectory, readMetaProperties, type LogDirectoryOptions } from './log-directory.ts';
 import { LogDirectoryError } from './log-error.ts';
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
@@ -21,15 +21,16 @@ function format(disk: Disk, clock?: ManualClock): void {
   formatLogDirectory({ disk, path: '/node-3', ...identity, ...(clock === undefined ? {} : { clock }) });
 }
 
-function open(disk: Disk, changes: { nodeId?: number; clusterId?: string; clock?: ManualClock } = {}): LogDirectory {
+function open(disk: Disk, changes: Partial<LogDirectoryOptions> = {}): LogDirectory {
   return LogDirectory.open({
     disk,
-    clock: changes.clock ?? createManualClock(),
+    clock: createManualClock(),
     random: seededRandom(1),
     path: '/node-3',
-    nodeId: changes.nodeId ?? 3,
-    clusterId: changes.clusterId ?? null,
+    nodeId: 3,
+    clusterId: null,
     configFor: () => logConfigFromSettings({ 'segment.index.bytes': '4096', 'file.delete.delay.ms': '1000' }),
+    ...changes,
   });
 }
 
@@ -223,13 +224,8 @@ test('maintain deletes expired segments and returns the time of its next run', (
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
-  const directory = LogDirectory.open({
-    disk,
+  const directory = open(disk, {
     clock,
-    random: seededRandom(1),
-    path: '/node-3',
-    nodeId: 3,
-    clusterId: null,
     configFor: () => logConfigFromSettings({ 'retention.ms': '5000', 'file.delete.delay.ms': '100' }),
     retentionCheckIntervalMs: 1000,
     preallocateIndexes: false,
@@ -248,13 +244,8 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   const { disk } = world.runtimeFor(3);
   format(disk);
   const clock = createManualClock();
-  const directory = LogDirectory.open({
-    disk,
+  const directory = open(disk, {
     clock,
-    random: seededRandom(1),
-    path: '/node-3',
-    nodeId: 3,
-    clusterId: null,
     configFor: () => logConfigFromSettings({ 'cleanup.policy': 'compact', 'internal.segment.bytes': '300' }),
     preallocateIndexes: false,
   });

@@ -578,7 +578,7 @@ function positionOf(chunk: Buffer, offset: number): number | null {
  * The position in `chunk` at which a read from `start` must end. The read covers only complete, well-formed batches
  * below `limitOffset`, up to `maxBytes` in total. With `minOneBatch`, the first batch may be larger.
  */
-function endOfBatches(
+export function endOfBatches(
   chunk: Buffer,
   start: number,
   limitOffset: number,

@@ -8,6 +8,7 @@
 import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { binarySearchBoundary } from './index-file.ts';
+import { endOfBatches } from './segment.ts';
 
 /**
  * The default cache size per node. The same bytes are in the page cache, so this cache only saves copies and system
@@ -242,27 +243,4 @@ function positionOfBatch(records: Buffer, offset: number): number {
   while (position < records.length && batch.moveTo(records, position).lastOffset < offset)
     position += batch.sizeInBytes;
   return position;
-}
-
-/**
- * The position in `records` at which a read from `start` must end. The read covers only whole batches below
- * `limitOffset`, up to `maxBytes` in total. With `minOneBatch`, the first batch may be larger.
- */
-function endOfBatches(
-  records: Buffer,
-  start: number,
-  limitOffset: number,
-  maxBytes: number,
-  minOneBatch: boolean,
-): number {
-  const batch = new RecordBatch(records);
-  let end = start;
-  while (end < records.length) {
-    batch.moveTo(records, end);
-    const size = batch.sizeInBytes;
-    if (batch.lastOffset >= limitOffset) return end;
-    if (end + size - start > maxBytes && !(minOneBatch && end === start)) return end;
-    end += size;
-  }
-  return end;
 }
