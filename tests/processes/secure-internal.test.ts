@@ -82,7 +82,7 @@ test('a broker with an untrusted certificate is rejected, and both sides log the
     const refused = [1, 2].some((id) =>
       /refused 127.0.0.1 on CONTROLLER: .*(not trusted|certificate)/.test(logOf(cluster, id)),
     );
-    return refused && /can't reach node \d over CONTROLLER/.test(logOf(cluster, 3));
+    return refused && /authentication with node \d on listener CONTROLLER failed/.test(logOf(cluster, 3));
   });
   writeFileSync(file, right);
   await cluster.broker('kill', 3);

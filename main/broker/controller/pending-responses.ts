@@ -72,7 +72,7 @@ export class PendingResponses {
    * were committed.
    */
   abandon(): void {
-    const message = 'The controller stopped before this was committed. The request may have been carried out.';
+    const message = 'The controller stopped before this was committed. The request may have been applied.';
     for (const each of this.#waiting.splice(0)) each.reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, message));
   }
 }

@@ -29,7 +29,7 @@ export class AuthFailureReporter {
   outgoing(listener: string): (peer: number, error: NetworkError) => void {
     return (peer, { message: reason }) => {
       if (!this.#shouldReport(`${listener} ${peer} ${reason}`)) return;
-      this.#options.log(`can't reach node ${peer} over ${listener}: ${reason}`);
+      this.#options.log(`authentication with node ${peer} on listener ${listener} failed: ${reason}`);
       this.#options.journal.record({ kind: 'node.refused', listener, peer, reason });
     };
   }

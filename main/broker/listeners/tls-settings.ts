@@ -35,7 +35,7 @@ export function toTlsStartupError(
   const [setting, advice] = {
     key: [
       isFile ? 'ssl.keystore.location' : 'ssl.keystore.key',
-      identity.keyPassword !== null ? 'see ssl.key.password, too' : 'give a PKCS #8 key',
+      identity.keyPassword !== null ? 'check ssl.key.password' : 'provide a PKCS #8 key',
     ],
     certificate: [
       isFile ? 'ssl.keystore.location' : 'ssl.keystore.certificate.chain',

@@ -185,7 +185,7 @@ describe('starting a TLS listener with invalid settings', () => {
     [
       'with an encrypted key and the wrong password',
       () => ({ ...pem, 'ssl.keystore.key': encrypted(certificates.broker.privateKey), 'ssl.key.password': 'guess' }),
-      /^ssl.keystore.key: .*; see ssl.key.password, too/,
+      /^ssl.keystore.key: .*; check ssl.key.password/,
     ],
     [
       'with a password for a key that needs none',

@@ -34,7 +34,7 @@ export function createNodeTls(
   const { certificateEndsMs } = context;
   if (certificateEndsMs < clock.wallMs()) {
     const days = Math.floor((clock.wallMs() - certificateEndsMs) / dayMs);
-    log(`the certificate of listener ${listener.name} expired ${days} days ago: clients refuse it`);
+    log(`the certificate of listener ${listener.name} expired ${days} days ago: clients will reject it`);
   }
   const client = checked(reader, tlsSettings, () => network.clientTlsContext({ ...tlsSettings, checksHost }));
   return { server: { context, principalOf }, client };

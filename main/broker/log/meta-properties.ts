@@ -24,7 +24,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   const version = properties.get('version');
   if (version !== '1') {
     throw new LogDirectoryError(
-      `${path} has version ${version ?? '(none)'}: only version 1 (KRaft) is known. Use another directory, or one that Kafka 3.3 or later has formatted.`,
+      `${path} has version ${version ?? '(none)'}: only version 1 (KRaft) is supported. Use another directory, or one that Kafka 3.3 or later has formatted.`,
     );
   }
   const clusterId = properties.get('cluster.id');

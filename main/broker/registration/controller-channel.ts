@@ -114,13 +114,11 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
       }
       if (mayHaveBeenApplied && !isRepeatable) {
         throw new ControllerUnavailableError(
-          `The controller did not respond to ${apiName}. The request may have been carried out.`,
+          `The controller did not respond to ${apiName}. The request may have been applied.`,
         );
       }
       if (clock.monotonicMs() + backoffMs >= deadlineMs) {
-        const known = mayHaveBeenApplied
-          ? 'The request may have been carried out.'
-          : 'The request was not carried out.';
+        const known = mayHaveBeenApplied ? 'The request may have been applied.' : 'The request was not applied.';
         throw new ControllerUnavailableError(`No controller responded to ${apiName} within ${timeoutMs} ms. ${known}`);
       }
       await pause(clock, backoffMs);
