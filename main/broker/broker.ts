@@ -266,7 +266,7 @@ class BrokerNode implements RunningBroker {
     await this.#metricsServer?.close();
     this.#quorum.close();
     onClosingLogs?.();
-    await this.#logs.settle();
+    await this.#logs.syncForShutdown();
     this.#logs.close(this.#lifecycle.brokerEpoch ?? -1);
     this.#requestWatch.stop();
     this.#telemetry.stop();

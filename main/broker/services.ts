@@ -365,7 +365,7 @@ export class BrokerServices {
   #onUpdate(delta: MetadataDelta, image: MetadataImage): void {
     const { nodeId, settings, logs, onCordonedChanged } = this.#options;
     if (delta.topics !== null) {
-      this.#assignmentQueue.take(toAssignmentChanges(delta.topics.localChanges(nodeId), nodeId));
+      this.#assignmentQueue.enqueue(toAssignmentChanges(delta.topics.localChanges(nodeId), nodeId));
     }
     if (delta.changedConfigs.size > 0) {
       this.#groups.onConfigChange(readGroupCoordinatorConfig(settings, image));

@@ -26,7 +26,7 @@ import {
   ReplicationError,
   type CoordinatorAppendResult,
   type CoordinatorReadResult,
-  type PartitionHost,
+  type CoordinatorPartitionAccess,
 } from '../replication/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -123,7 +123,7 @@ export class InMemoryPartition {
   }
 }
 
-export class InMemoryPartitionHost implements PartitionHost {
+export class InMemoryPartitionHost implements CoordinatorPartitionAccess {
   readonly #partitions = new Map<number, InMemoryPartition>();
 
   partition(index: number): InMemoryPartition {

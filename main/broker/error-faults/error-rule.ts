@@ -28,7 +28,7 @@ export type ErrorInjection<Request, Response> = {
   readonly request: Request;
   readonly error: InjectedError;
   /** True if the fault names no topic, and so fails the whole request. */
-  readonly isWhole: boolean;
+  readonly failsWholeRequest: boolean;
   /** True if the broker must execute the request normally and put the error only into the response. */
   readonly isCarriedOut: boolean;
   readonly selects: (topic: TopicReference) => boolean;
@@ -99,7 +99,7 @@ export function failTopics<Request, Response, Q extends ListKey<Request>, P exte
   [requestKey, responseKey]: readonly [Q, P],
   fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
 ): HandlerResult<Response> {
-  const { request, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
+  const { request, error, failsWholeRequest, isCarriedOut, selects, claim, serve } = injection;
   const topics = (request[requestKey] ?? []) as readonly (ElementOf<Request[Q]> & TopicReference)[];
   const failed = topics.filter(selects).map((topic) => fail(topic, error));
   if (failed.length === 0 || !claim()) return serve(request);
@@ -107,7 +107,7 @@ export function failTopics<Request, Response, Q extends ListKey<Request>, P exte
   const withFailed = (response: object): Writable<Response> => {
     const served = ((response as Response)[responseKey] ?? []) as readonly TopicReference[];
     const list = [...served.filter((topic) => !selects(topic)), ...failed];
-    return { ...response, ...(isWhole ? error : {}), [responseKey]: list } as Writable<Response>;
+    return { ...response, ...(failsWholeRequest ? error : {}), [responseKey]: list } as Writable<Response>;
   };
   if (!isCarriedOut && others.length === 0) return withFailed({});
   const result = serve(isCarriedOut ? request : { ...request, [requestKey]: others });

@@ -63,7 +63,7 @@ function serveWithFaults(
       context,
       request,
       error: { errorCode, errorMessage: `${errorName(errorCode)} was injected by Highwater (${fault.faultId}).` },
-      isWhole: topic === null,
+      failsWholeRequest: topic === null,
       isCarriedOut,
       selects: (reference) => topic === null || nameOf(reference, topicName) === topic,
       claim: () => {

@@ -45,9 +45,9 @@ const fetchSessionsFrom = 7;
 // step with the client's, and then replaces those topics with errors. An injected fetch session error fails the whole
 // request instead.
 export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
-  const { request, context, error, isWhole, selects, claim, serve } = injection;
+  const { request, context, error, failsWholeRequest, selects, claim, serve } = injection;
   const { errorCode } = error;
-  if (isWhole && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
+  if (failsWholeRequest && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
     return failWholeRequest(injection, { errorCode });
   }
   const failed = listFetchedTopics(request, injection.fetchSession).filter(selects);
@@ -117,8 +117,8 @@ function failShareTopics<Request, Response>(injection: ErrorInjection<Request, R
 }
 
 export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) => {
-  const { request, error, isWhole, isCarriedOut, serve } = injection;
-  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
+  const { request, error, failsWholeRequest, isCarriedOut, serve } = injection;
+  if (failsWholeRequest && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
@@ -135,8 +135,8 @@ export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) =>
 });
 
 export const shareAcknowledgeErrorRule = defineErrorRule(shareAcknowledgeApi, (injection) => {
-  const { request, error, isWhole, isCarriedOut, serve } = injection;
-  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
+  const { request, error, failsWholeRequest, isCarriedOut, serve } = injection;
+  if (failsWholeRequest && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,

@@ -57,9 +57,13 @@ const metadataTopLevelErrorFrom = 13;
 // The error rule for Metadata. It normally fails only the topics and keeps the list of brokers in the response, because
 // a client cannot continue without that list.
 const metadataRule = defineErrorRule(metadataApi, (injection) => {
-  const { request, context, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
+  const { request, context, error, failsWholeRequest, isCarriedOut, selects, claim, serve } = injection;
   const { errorCode } = error;
-  if (isWhole && errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && context.apiVersion >= metadataTopLevelErrorFrom) {
+  if (
+    failsWholeRequest &&
+    errorCode === ErrorCode.REBOOTSTRAP_REQUIRED &&
+    context.apiVersion >= metadataTopLevelErrorFrom
+  ) {
     return failWholeRequest(injection, { errorCode });
   }
   const named = request.topics ?? [];
@@ -98,9 +102,13 @@ const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
 const offsetFetchGroupErrorFrom = 2;
 
 const offsetFetchRule = defineErrorRule(offsetFetchApi, (injection) => {
-  const { request, context, error, isWhole, serve } = injection;
+  const { request, context, error, failsWholeRequest, serve } = injection;
   const { errorCode } = error;
-  if (isWhole && !offsetFetchPartitionErrors.has(errorCode) && context.apiVersion >= offsetFetchGroupErrorFrom) {
+  if (
+    failsWholeRequest &&
+    !offsetFetchPartitionErrors.has(errorCode) &&
+    context.apiVersion >= offsetFetchGroupErrorFrom
+  ) {
     return failWholeRequest(injection, {
       errorCode,
       groups: request.groups.map(({ groupId }) => ({ groupId, errorCode })),
@@ -152,8 +160,8 @@ const alterReplicaLogDirsRule = defineErrorRule(alterReplicaLogDirsApi, (injecti
 });
 
 const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsApi, (injection) => {
-  const { request, error, isWhole, serve } = injection;
-  if (isWhole && request.groups.length > 0) {
+  const { request, error, failsWholeRequest, serve } = injection;
+  if (failsWholeRequest && request.groups.length > 0) {
     return failWholeRequest(injection, { groups: request.groups.map(({ groupId }) => ({ groupId, ...error })) });
   }
   return mapResponse(serve(request), (response) => ({
@@ -169,10 +177,11 @@ const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsA
 });
 
 const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
-  const { request, context, error, isWhole } = injection;
+  const { request, context, error, failsWholeRequest } = injection;
   // A request for all partitions lists no topics that could carry the error, so return a top-level error. ElectLeaders
   // has a top-level error code from version 1 on.
-  if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWholeRequest(injection, error);
+  if (failsWholeRequest && request.topicPartitions === null && context.apiVersion > 0)
+    return failWholeRequest(injection, error);
   return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
     topic,
     partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),

@@ -18,7 +18,7 @@ export class ProduceAppendSequencer<Response> {
    * Calls `begin` to start a request's appends, as soon as the connection's earlier requests have finished theirs.
    * Returns the request's response.
    */
-  take(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
+  enqueue(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
     const { response, appended } = before === undefined ? begin() : flattenStartedAppend(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);

@@ -44,7 +44,7 @@ function deleteOne(
   if (isInternalTopic(topic)) return refused(ErrorCode.INVALID_TOPIC_EXCEPTION);
   if (!partition.isLeader) return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   const { log } = partition;
-  if (!log.config.isDeleted) return refused(ErrorCode.POLICY_VIOLATION);
+  if (!log.config.hasDeletePolicy) return refused(ErrorCode.POLICY_VIOLATION);
   const target = offset === upToHighWatermark ? log.highWatermark : offset;
   if (target < 0) return refused(ErrorCode.OFFSET_OUT_OF_RANGE);
   return new Promise((resolve) => {

@@ -77,7 +77,7 @@ class Handlers {
   }
 
   /** Calls a handler, passing the request and the response through the codecs of the given version. */
-  async ask<Q, P>(api: Api<Q, P>, apiVersion: number, request: Writable<Q>): Promise<P> {
+  async send<Q, P>(api: Api<Q, P>, apiVersion: number, request: Writable<Q>): Promise<P> {
     const routes = groupRoutes({
       access: null,
       clock: this.harness.clock,
@@ -121,7 +121,7 @@ const commitOf = (committedOffset: number, partitionIndex = 0) => [
 describe('FindCoordinator', () => {
   it('creates the offsets topic if it is missing, and returns the partition leader once it exists', async () => {
     const handlers = await create();
-    const missing = await handlers.ask(findCoordinatorApi, 2, { key: 'group' });
+    const missing = await handlers.send(findCoordinatorApi, 2, { key: 'group' });
     expect(missing).toMatchObject({
       errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE,
       errorMessage: 'The coordinator is not available.',
@@ -130,9 +130,9 @@ describe('FindCoordinator', () => {
     });
     expect(handlers.wanted).toEqual(['__consumer_offsets']);
     handlers.image = withTopic(handlers.image, '__consumer_offsets', offsetsId, 1);
-    const found = await handlers.ask(findCoordinatorApi, 2, { key: 'group' });
+    const found = await handlers.send(findCoordinatorApi, 2, { key: 'group' });
     expect(found).toMatchObject({ errorCode: 0, errorMessage: 'NONE', nodeId: 1, host: 'localhost', port: 9092 });
-    const several = await handlers.ask(findCoordinatorApi, 6, { keyType: 0, coordinatorKeys: ['a', 'b'] });
+    const several = await handlers.send(findCoordinatorApi, 6, { keyType: 0, coordinatorKeys: ['a', 'b'] });
     expect(several.coordinators).toMatchObject([
       { key: 'a', nodeId: 1, errorCode: 0, errorMessage: '' },
       { key: 'b', nodeId: 1, errorCode: 0 },
@@ -142,7 +142,8 @@ describe('FindCoordinator', () => {
   it('creates the transaction state topic if it is missing, and rejects unsupported key types', async () => {
     const handlers = await create();
     const code = async (version: number, keyType: number): Promise<number | undefined> =>
-      (await handlers.ask(findCoordinatorApi, version, { keyType, coordinatorKeys: ['x'] })).coordinators[0]?.errorCode;
+      (await handlers.send(findCoordinatorApi, version, { keyType, coordinatorKeys: ['x'] })).coordinators[0]
+        ?.errorCode;
     expect(await code(6, 1)).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     expect(await code(5, 2)).toBe(ErrorCode.INVALID_REQUEST);
     expect(await code(6, 9)).toBe(ErrorCode.INVALID_REQUEST);
@@ -152,7 +153,7 @@ describe('FindCoordinator', () => {
   it('returns COORDINATOR_NOT_AVAILABLE if the partition has no leader', async () => {
     const handlers = await create();
     handlers.image = withTopic(handlers.image, '__consumer_offsets', offsetsId, -1);
-    const { errorCode } = await handlers.ask(findCoordinatorApi, 1, { key: 'group', keyType: 0 });
+    const { errorCode } = await handlers.send(findCoordinatorApi, 1, { key: 'group', keyType: 0 });
     expect(errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
   });
 });
@@ -160,7 +161,7 @@ describe('FindCoordinator', () => {
 describe('OffsetCommit and OffsetFetch', () => {
   it('OffsetFetch by topic id returns offsets committed by topic name or by topic id', async () => {
     const handlers = await create();
-    const named = await handlers.ask(offsetCommitApi, 9, {
+    const named = await handlers.send(offsetCommitApi, 9, {
       groupId: 'group',
       topics: [
         { name: 'orders', partitions: [...commitOf(7), ...commitOf(1, 5)] },
@@ -179,14 +180,14 @@ describe('OffsetCommit and OffsetFetch', () => {
     ]);
     expect(handlers.harness.log.records()).toMatchObject([{ valueVersion: 4, value: { topicId: ordersId } }]);
     const partitionIndexes = [0];
-    const byId = await handlers.ask(offsetFetchApi, 10, {
+    const byId = await handlers.send(offsetFetchApi, 10, {
       groups: [{ groupId: 'group', topics: [ordersId, unknownId].map((topicId) => ({ topicId, partitionIndexes })) }],
     });
     expect(byId.groups[0]?.topics).toMatchObject([
       { topicId: ordersId, partitions: [{ committedOffset: 7, metadata: 'm', errorCode: 0 }] },
       { topicId: unknownId, partitions: [{ committedOffset: -1, errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] },
     ]);
-    const committed = await handlers.ask(offsetCommitApi, 10, {
+    const committed = await handlers.send(offsetCommitApi, 10, {
       groupId: 'group',
       topics: [
         { topicId: ordersId, partitions: commitOf(8) },
@@ -197,26 +198,26 @@ describe('OffsetCommit and OffsetFetch', () => {
       ErrorCode.NONE,
       ErrorCode.UNKNOWN_TOPIC_ID,
     ]);
-    const all = await handlers.ask(offsetFetchApi, 10, { groups: [{ groupId: 'group', topics: null }] });
+    const all = await handlers.send(offsetFetchApi, 10, { groups: [{ groupId: 'group', topics: null }] });
     expect(all.groups[0]?.topics).toMatchObject([{ topicId: ordersId, partitions: [{ committedOffset: 8 }] }]);
   });
 
   it('OffsetFetch returns all or selected topics in both the single-group and the batched format', async () => {
     const handlers = await create();
-    await handlers.ask(offsetCommitApi, 2, {
+    await handlers.send(offsetCommitApi, 2, {
       groupId: 'group',
       topics: [{ name: 'orders', partitions: commitOf(7) }],
     });
     for (const version of [2, 5, 7]) {
-      const all = await handlers.ask(offsetFetchApi, version, { groupId: 'group', topics: null });
+      const all = await handlers.send(offsetFetchApi, version, { groupId: 'group', topics: null });
       expect(all).toMatchObject({ errorCode: 0, topics: [{ name: 'orders', partitions: [{ committedOffset: 7 }] }] });
     }
     const topics = [{ name: 'nothing', partitionIndexes: [3] }];
-    const some = await handlers.ask(offsetFetchApi, 1, { groupId: 'group', topics });
+    const some = await handlers.send(offsetFetchApi, 1, { groupId: 'group', topics });
     expect(some.topics).toMatchObject([
       { name: 'nothing', partitions: [{ partitionIndex: 3, committedOffset: -1, metadata: '', errorCode: 0 }] },
     ]);
-    const several = await handlers.ask(offsetFetchApi, 8, {
+    const several = await handlers.send(offsetFetchApi, 8, {
       groups: [
         { groupId: 'group', topics: null },
         { groupId: 'none', topics },
@@ -233,21 +234,24 @@ describe('OffsetCommit and OffsetFetch', () => {
     handlers.harness.resign();
     const topics = [{ name: 'orders', partitionIndexes: [0] }];
     const errorCode = ErrorCode.NOT_COORDINATOR;
-    const old = await handlers.ask(offsetFetchApi, 1, { groupId: 'group', topics });
+    const old = await handlers.send(offsetFetchApi, 1, { groupId: 'group', topics });
     expect(old).toMatchObject({ errorCode: 0, topics: [{ partitions: [{ errorCode }] }] });
-    expect(await handlers.ask(offsetFetchApi, 5, { groupId: 'group', topics })).toMatchObject({
+    expect(await handlers.send(offsetFetchApi, 5, { groupId: 'group', topics })).toMatchObject({
       errorCode,
       topics: [],
     });
-    const { groups } = await handlers.ask(offsetFetchApi, 9, { groups: [{ groupId: 'group', topics }] });
+    const { groups } = await handlers.send(offsetFetchApi, 9, { groups: [{ groupId: 'group', topics }] });
     expect(groups).toMatchObject([{ groupId: 'group', errorCode, topics: [] }]);
   });
 
   it('OffsetDelete passes only existing partitions to the coordinator', async () => {
     const handlers = await create();
-    await handlers.ask(offsetCommitApi, 9, { groupId: 'group', topics: [{ name: 'orders', partitions: commitOf(7) }] });
+    await handlers.send(offsetCommitApi, 9, {
+      groupId: 'group',
+      topics: [{ name: 'orders', partitions: commitOf(7) }],
+    });
     const partitions = [{ partitionIndex: 9 }, { partitionIndex: 0 }];
-    const deleted = await handlers.ask(offsetDeleteApi, 0, {
+    const deleted = await handlers.send(offsetDeleteApi, 0, {
       groupId: 'group',
       topics: [{ name: 'orders', partitions }],
     });
@@ -272,34 +276,34 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
 
   it('JoinGroup version 0 uses the session timeout as the rebalance timeout', async () => {
     const handlers = await create();
-    const joined = await handlers.ask(joinGroupApi, 0, join);
+    const joined = await handlers.send(joinGroupApi, 0, join);
     expect(joined).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' });
-    await handlers.ask(syncGroupApi, 0, { groupId: 'group', memberId: joined.memberId, generationId: 1 });
+    await handlers.send(syncGroupApi, 0, { groupId: 'group', memberId: joined.memberId, generationId: 1 });
     expect(handlers.harness.log.records().at(-1)).toMatchObject({
       value: { members: [{ rebalanceTimeout: 10_000, sessionTimeout: 10_000, clientHost: '/127.0.0.1' }] },
     });
-    const left = await handlers.ask(leaveGroupApi, 0, { groupId: 'group', memberId: joined.memberId });
+    const left = await handlers.send(leaveGroupApi, 0, { groupId: 'group', memberId: joined.memberId });
     expect(left.errorCode).toBe(ErrorCode.NONE);
-    const again = await handlers.ask(leaveGroupApi, 2, { groupId: 'group', memberId: joined.memberId });
+    const again = await handlers.send(leaveGroupApi, 2, { groupId: 'group', memberId: joined.memberId });
     expect(again.errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
-    const unknown = await handlers.ask(leaveGroupApi, 5, { groupId: 'none', members: [{ memberId: 'x' }] });
+    const unknown = await handlers.send(leaveGroupApi, 5, { groupId: 'none', members: [{ memberId: 'x' }] });
     expect(unknown).toMatchObject({ errorCode: 0, members: [{ errorCode: ErrorCode.UNKNOWN_MEMBER_ID }] });
   });
 
   it('a failed JoinGroup has a null protocol name, or an empty one before version 7', async () => {
     const handlers = await create();
-    const required = await handlers.ask(joinGroupApi, 9, join);
+    const required = await handlers.send(joinGroupApi, 9, join);
     expect(required).toMatchObject({ errorCode: ErrorCode.MEMBER_ID_REQUIRED, protocolName: null, generationId: -1 });
-    const unknown = await handlers.ask(joinGroupApi, 9, { ...join, memberId: 'x' });
+    const unknown = await handlers.send(joinGroupApi, 9, { ...join, memberId: 'x' });
     expect(unknown).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID, protocolName: null });
-    expect(await handlers.ask(joinGroupApi, 6, { ...join, memberId: 'x' })).toMatchObject({ protocolName: '' });
+    expect(await handlers.send(joinGroupApi, 6, { ...join, memberId: 'x' })).toMatchObject({ protocolName: '' });
   });
 
   it('SyncGroup requires the protocol type and name from version 5 on', async () => {
     const handlers = await create();
     const request = { groupId: 'group', memberId: 'x', generationId: 1 };
-    expect((await handlers.ask(syncGroupApi, 5, request)).errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-    expect((await handlers.ask(syncGroupApi, 4, request)).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
+    expect((await handlers.send(syncGroupApi, 5, request)).errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+    expect((await handlers.send(syncGroupApi, 4, request)).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 });
 
@@ -316,19 +320,19 @@ describe('consumer groups (KIP-848)', () => {
   it('ConsumerGroupHeartbeat and ConsumerGroupDescribe are rejected if only the classic protocol is enabled', async () => {
     const handlers = await create();
     handlers.groupProtocols = ['classic'];
-    expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({
+    expect(await handlers.send(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({
       errorCode: ErrorCode.UNSUPPORTED_VERSION,
     });
-    expect(await handlers.ask(consumerGroupDescribeApi, 1, { groupIds: ['group'] })).toMatchObject({
+    expect(await handlers.send(consumerGroupDescribeApi, 1, { groupIds: ['group'] })).toMatchObject({
       groups: [{ errorCode: ErrorCode.UNSUPPORTED_VERSION }],
     });
   });
 
   it('OffsetFetch validates the member id even if the request lists no topics', async () => {
     const handlers = await create();
-    expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({ errorCode: ErrorCode.NONE });
+    expect(await handlers.send(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({ errorCode: ErrorCode.NONE });
     const sendRequest = async (memberId: string) => {
-      const { groups } = await handlers.ask(offsetFetchApi, 9, {
+      const { groups } = await handlers.send(offsetFetchApi, 9, {
         groups: [{ groupId: 'group', memberId, memberEpoch: 2, topics: [] }],
       });
       return groups[0]?.errorCode;
@@ -339,8 +343,8 @@ describe('consumer groups (KIP-848)', () => {
 
   it('JoinGroup with protocol type connect is rejected by a consumer group, and returns no member id', async () => {
     const handlers = await create();
-    await handlers.ask(consumerGroupHeartbeatApi, 1, joining);
-    const refused = await handlers.ask(joinGroupApi, 9, {
+    await handlers.send(consumerGroupHeartbeatApi, 1, joining);
+    const refused = await handlers.send(joinGroupApi, 9, {
       groupId: 'group',
       memberId: 'classic',
       sessionTimeoutMs: 10_000,

@@ -216,7 +216,7 @@ describe('DeleteRecords', () => {
   });
 
   test('returns POLICY_VIOLATION for a compacted topic', async () => {
-    const one = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { isDeleted: false, isCompacted: true } });
+    const one = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { hasDeletePolicy: false, isCompacted: true } });
     await one.createTopic();
     expect(await remove(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
   });

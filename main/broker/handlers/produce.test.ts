@@ -133,7 +133,7 @@ describe('Produce', () => {
   });
 
   test('identifies the invalid records in recordErrors', async () => {
-    const cluster = await oneNode({ isCompacted: true, isDeleted: false });
+    const cluster = await oneNode({ isCompacted: true, hasDeletePolicy: false });
     const row = await rowOf(cluster, request(buildTestBatch(['without a key'])));
     expect(row).toMatchObject({ errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1, logStartOffset: 0 });
     expect(row?.recordErrors.map((each) => each.batchIndex)).toEqual([0]);

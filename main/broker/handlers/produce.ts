@@ -52,7 +52,7 @@ export function createProduceHandler(
   const requests = new ProduceRequests(dependencies);
   const order = new ProduceAppendSequencer<Response>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
-    order.take(context.connectionId, () => requests.begin(context, request));
+    order.enqueue(context.connectionId, () => requests.begin(context, request));
   /**
    * Set while the zstd codec is loading. All later Produce requests wait for this promise, so that they cannot overtake
    * the request that needs the codec.

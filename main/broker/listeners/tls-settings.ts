@@ -254,7 +254,7 @@ export class ListenerSettingReader {
     return readListenerSetting(this.#settings, this.#listener, setting) || null;
   }
 
-  own(setting: string): string | null {
+  listenerSpecific(setting: string): string | null {
     return readListenerPrefixedSetting(this.#settings, this.#listener, setting) || null;
   }
 
@@ -277,7 +277,7 @@ export class ListenerSettingReader {
 
   /** Returns the setting's name as it was configured, with the listener prefix if it has one. */
   nameOf(setting: string): string {
-    return this.own(setting) === null ? setting : listenerSettingName(this.#listener.name, setting);
+    return this.listenerSpecific(setting) === null ? setting : listenerSettingName(this.#listener.name, setting);
   }
 
   fail(setting: string, message: string, advice: string): never {

@@ -59,7 +59,9 @@ function checked<Context>(
  */
 function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener): ServerTlsSettings['clientAuth'] {
   const setting = 'ssl.client.auth';
-  const value = ((protocol === 'SASL_SSL' ? reader.own(setting) : reader.text(setting)) ?? 'none').toLowerCase();
+  const value = (
+    (protocol === 'SASL_SSL' ? reader.listenerSpecific(setting) : reader.text(setting)) ?? 'none'
+  ).toLowerCase();
   if (value === 'none' || value === 'requested' || value === 'required') return value;
   return reader.fail(setting, `Invalid value ${value}`, 'set it to none, requested or required');
 }

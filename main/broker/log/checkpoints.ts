@@ -58,18 +58,18 @@ export function formatEpochCheckpoint(entries: readonly EpochEntry[]): string {
 
 /**
  * Reads the topic id from partition.metadata, or returns null if the file is missing. A malformed file throws
- * DamagedCheckpointError. With `mayBeTorn` (the file may be partially written), a malformed file returns null instead.
+ * DamagedCheckpointError. With `mayBePartiallyWritten`, a malformed file returns null instead.
  */
 export function readPartitionMetadata(
   disk: Disk,
   path: string,
-  options: { readonly mayBeTorn: boolean },
+  options: { readonly mayBePartiallyWritten: boolean },
 ): TopicId | null {
   const text = readText(disk, path);
   if (text === null) return null;
   const found = /^version: 0\s+topic_id: ([A-Za-z0-9_-]{22})\s*$/.exec(text)?.[1];
   if (found !== undefined) return toTopicId(found);
-  if (options.mayBeTorn) return null;
+  if (options.mayBePartiallyWritten) return null;
   throw new DamagedCheckpointError(
     `${path} is not a partition.metadata of version 0. Restore it, or remove the partition's directory so that it is copied from the other replicas.`,
   );

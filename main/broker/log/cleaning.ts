@@ -63,7 +63,7 @@ export function* compactLog(log: CleanableLog, range: CleaningRange): CleaningPa
     (segment) => segment.baseOffset < endOffset && segment.baseOffset < range.firstUncleanableOffset,
   );
   const transactions: { current: Segment | null } = { current: null };
-  const followed = new CompactionTransactionTracker((transaction) =>
+  const transactionTracker = new CompactionTransactionTracker((transaction) =>
     transactions.current?.transactionIndex.append(transaction),
   );
   for (const group of groupSegmentsBySize(sources, log.config, range.firstUncleanableOffset)) {
@@ -73,7 +73,13 @@ export function* compactLog(log: CleanableLog, range: CleaningRange): CleaningPa
     transactions.current = cleaned;
     let isDone = false;
     try {
-      isDone = yield* cleanGroup(log, { group, cleaned, map, followed, upperBound: range.firstUncleanableOffset });
+      isDone = yield* cleanGroup(log, {
+        group,
+        cleaned,
+        map,
+        transactionTracker,
+        upperBound: range.firstUncleanableOffset,
+      });
     } finally {
       if (!isDone) cleaned.remove();
     }
@@ -129,7 +135,7 @@ type GroupCleaning = {
   readonly group: readonly Segment[];
   readonly cleaned: Segment;
   readonly map: OffsetMap;
-  readonly followed: CompactionTransactionTracker;
+  readonly transactionTracker: CompactionTransactionTracker;
   readonly upperBound: number;
 };
 
@@ -141,10 +147,12 @@ function* cleanGroup(
   log: CleanableLog,
   cleaning: GroupCleaning,
 ): Generator<number | Promise<void>, boolean, undefined> {
-  const { group, cleaned, followed } = cleaning;
+  const { group, cleaned, transactionTracker } = cleaning;
   const filter = new CleanerFilter(log, cleaning);
   for (const [index, segment] of group.entries()) {
-    followed.add(log.abortedTransactions(segment.baseOffset, group[index + 1]?.baseOffset ?? segment.nextOffset()));
+    transactionTracker.add(
+      log.abortedTransactions(segment.baseOffset, group[index + 1]?.baseOffset ?? segment.nextOffset()),
+    );
     for (const piece of piecesOf(segment, 0)) {
       if (log.isStale()) return false;
       const kept: Buffer[] = [];
@@ -185,7 +193,7 @@ class CleanerFilter implements RecordFilter {
 
   decide(batch: RecordBatch): BatchCompactionDecision {
     if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
-    const canDiscard = this.#cleaning.followed.canDiscard(batch);
+    const canDiscard = this.#cleaning.transactionTracker.canDiscard(batch);
     const horizonMs = batch.deleteHorizonMs;
     this.#discardsRecords = canDiscard && (!batch.isControl || (horizonMs !== null && horizonMs <= this.nowMs));
     return { retention: this.#retention(batch), isMarkerOfEmptyTransaction: canDiscard && batch.isControl };

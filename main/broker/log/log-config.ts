@@ -21,9 +21,9 @@ export type LogConfig = {
   readonly fileDeleteDelayMs: number;
   readonly flushMessages: number;
   readonly flushMs: number;
-  /** `isCompacted` and `isDeleted` represent `cleanup.policy`. Both can be true, or neither. */
+  /** `isCompacted` and `hasDeletePolicy` represent `cleanup.policy`. Both can be true, or neither. */
   readonly isCompacted: boolean;
-  readonly isDeleted: boolean;
+  readonly hasDeletePolicy: boolean;
   readonly minCleanableDirtyRatio: number;
   readonly deleteRetentionMs: number;
   readonly minCompactionLagMs: number;
@@ -63,7 +63,7 @@ export const defaultLogConfig: LogConfig = {
   flushMessages: infiniteDurationMs,
   flushMs: infiniteDurationMs,
   isCompacted: false,
-  isDeleted: true,
+  hasDeletePolicy: true,
   minCleanableDirtyRatio: 0.5,
   deleteRetentionMs: dayMs,
   minCompactionLagMs: 0,
@@ -126,7 +126,7 @@ export function logConfigFromSettings(
   if (policy !== undefined) {
     const policies = policy.split(',').map((word) => word.trim());
     config.isCompacted = policies.includes('compact');
-    config.isDeleted = policies.includes('delete');
+    config.hasDeletePolicy = policies.includes('delete');
   }
   const target = settings['compression.type'];
   if (target !== undefined) {

@@ -168,7 +168,7 @@ export class LogDirectories {
     // between the two steps, `promoteAbandoned` finishes the move.
     from.deleteLog(topic, partition);
     // Sync the deletion. Otherwise a power loss could restore the old log beside the new one.
-    from.syncNames();
+    from.syncEntries();
     const promoted = to.promoteFuture(topic, partition);
     promoted.updateHighWatermark(highWatermark);
     this.#preferred.delete(log.name);
@@ -244,8 +244,8 @@ export class LogDirectories {
     return null;
   }
 
-  async settle(): Promise<void> {
-    await Promise.all(this.#online.map((each) => each.settle()));
+  async syncForShutdown(): Promise<void> {
+    await Promise.all(this.#online.map((each) => each.syncForShutdown()));
   }
 
   close(brokerEpoch: number): void {

@@ -361,7 +361,7 @@ test('an empty log with a partially written partition.metadata still opens after
   expect(directory.createLog('t', toPartitionId(0), topicId).topicId).toBe(topicId);
 });
 
-test('settle() syncs every log and advances its recovery point to the log end offset', async () => {
+test('syncForShutdown() syncs every log and advances its recovery point to the log end offset', async () => {
   const world = new SimulatedWorld({ seed: 9 });
   const { disk } = world.runtimeFor(3);
   format(disk);
@@ -369,7 +369,7 @@ test('settle() syncs every log and advances its recovery point to the log end of
   const logs = [0, 1, 2].map((index) => directory.createLog('t', toPartitionId(index), topicId));
   for (const log of logs) append(log, ['a', 'b']);
   let isSettled = false;
-  const settled = directory.settle().then(() => {
+  const settled = directory.syncForShutdown().then(() => {
     isSettled = true;
   });
   await world.runUntil(() => isSettled);

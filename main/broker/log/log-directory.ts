@@ -127,8 +127,8 @@ export class LogDirectory {
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
   /**
-   * The logs whose records `settle` synced, but whose indexes and other rebuildable files it skipped because the disk
-   * is slow.
+   * The logs whose records `syncForShutdown` synced, but whose indexes and other rebuildable files it skipped because
+   * the disk is slow.
    */
   #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
   readonly #hasLostRecords: boolean;
@@ -282,7 +282,7 @@ export class LogDirectory {
     this.#futures.delete(name);
     const directory = this.#liveDirectory(topic, partition);
     this.#options.disk.rename(future.directory, directory);
-    this.syncNames();
+    this.syncEntries();
     const log = this.#openWithoutRecovery(
       { directory, topic, partition, topicId, config },
       { recoveryPoint, logStartOffset },
@@ -338,7 +338,7 @@ export class LogDirectory {
   }
 
   /** Syncs the directory, so that renames and removals of partition directories survive a power loss. */
-  syncNames(): void {
+  syncEntries(): void {
     this.#options.disk.syncDirectory(this.path);
   }
 
@@ -438,7 +438,7 @@ export class LogDirectory {
    * Syncs all logs concurrently without blocking, so that a following `close` has little left to sync. Disk errors are
    * not thrown; check `failure`.
    */
-  async settle(): Promise<void> {
+  async syncForShutdown(): Promise<void> {
     this.#partlySyncedLogs = await syncLogsForShutdown(this.#everyLog(), this.#options.clock);
   }
 

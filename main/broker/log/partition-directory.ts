@@ -112,14 +112,14 @@ export class PartitionDirectory implements DeferredWriter {
    * Returns the log's stored topic id. If none is stored, writes `topicId` to partition.metadata and returns it. Throws
    * LogError if `topicId` differs from the stored id.
    *
-   * Set `mayBeTorn` if partition.metadata may be partially written. A missing or damaged file is then restored from the
-   * log directory's topic id file, if possible.
+   * With `mayBePartiallyWritten`, a missing or damaged partition.metadata is restored from the log directory's topic id
+   * file, if possible.
    */
-  openTopicId(name: string, topicId: TopicId | null, mayBeTorn: boolean): TopicId | null {
+  openTopicId(name: string, topicId: TopicId | null, mayBePartiallyWritten: boolean): TopicId | null {
     const path = joinPath(this.path, partitionMetadataName);
-    const written = this.isNew ? null : readPartitionMetadata(this.#disk, path, { mayBeTorn });
+    const written = this.isNew ? null : readPartitionMetadata(this.#disk, path, { mayBePartiallyWritten });
     if (written !== null) this.#preexistingFiles = [...this.#preexistingFiles, partitionMetadataName];
-    const stored = written ?? (this.isNew || !mayBeTorn ? null : (this.#topicIds?.find(name) ?? null));
+    const stored = written ?? (this.isNew || !mayBePartiallyWritten ? null : (this.#topicIds?.find(name) ?? null));
     if (stored !== null && topicId !== null && topicId !== stored) {
       throw new LogError(
         ErrorCode.INCONSISTENT_TOPIC_ID,
@@ -131,7 +131,7 @@ export class PartitionDirectory implements DeferredWriter {
       this.#write(partitionMetadataName, formatPartitionMetadata(id));
       this.#isTopicIdUnsynced = true;
     }
-    if (mayBeTorn && id !== null) this.#topicIds?.note(name, id);
+    if (mayBePartiallyWritten && id !== null) this.#topicIds?.note(name, id);
     return id;
   }
 
@@ -222,7 +222,7 @@ export class PartitionDirectory implements DeferredWriter {
   createEpochFile(): void {
     this.#lacksEpochFile = false;
     writeNewFile(this.#disk, joinPath(this.path, epochCheckpointName), '');
-    this.noteNamesChanged();
+    this.markEntriesUnsynced();
   }
 
   /**
@@ -243,14 +243,14 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /** Marks the directory as needing a sync, after a file in it was created, renamed or removed. */
-  noteNamesChanged(): void {
+  markEntriesUnsynced(): void {
     this.#unsyncedNames = ++this.#changeCount;
   }
 
   syncNow(): void {
     this.#writeDeferredEpochs();
     for (const name of metadataFileNames) if (this.#unsyncedFiles[name] > 0) this.#syncFileNow(name);
-    this.#syncNames();
+    this.#syncEntries();
   }
 
   #syncFileNow(name: MetadataFileName): void {
@@ -319,14 +319,14 @@ export class PartitionDirectory implements DeferredWriter {
     if (isInPlace || !fileExists()) writeNewFile(this.#disk, path, text);
     else replaceFile(this.#disk, path, text);
     this.#unsyncedFiles[name] = ++this.#changeCount;
-    this.noteNamesChanged();
+    this.markEntriesUnsynced();
   }
 
   get #parent(): string {
     return this.path.slice(0, this.path.lastIndexOf('/')) || '/';
   }
 
-  #syncNames(): void {
+  #syncEntries(): void {
     if (this.#unsyncedNames !== null) this.#disk.syncDirectory(this.path);
     this.#unsyncedNames = null;
     if (this.#isParentUnsynced) this.#disk.syncDirectory(this.#parent);

@@ -110,10 +110,10 @@ export class PartitionLog implements FailureListener {
     this.#directory = new PartitionDirectory(options, this);
     // If the log was never flushed, partition.metadata and leader-epoch-checkpoint may be partially written. This holds
     // even after a clean shutdown, which does not sync these files for an empty log.
-    const mayBeTorn = options.recoveryPoint === 0;
-    this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
+    const mayBePartiallyWritten = options.recoveryPoint === 0;
+    this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBePartiallyWritten);
     const { epochs, isMissing, isDamaged } = this.#directory.loadEpochs();
-    if (!options.hadCleanShutdown || mayBeTorn) this.#directory.noteUnsyncedFiles();
+    if (!options.hadCleanShutdown || mayBePartiallyWritten) this.#directory.noteUnsyncedFiles();
     const loaded = loadLog(options, { name: this.name, epochs, isNew: this.#directory.isNew });
     this.#epochs = epochs;
     this.#segments = new SegmentList(loaded.segments);
@@ -525,7 +525,7 @@ export class PartitionLog implements FailureListener {
   async syncRecords(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     if (this.#durability.hasOnlyUnsyncedAppends) await this.#durability.syncAppends();
-    else await this.settle();
+    else await this.syncForShutdown();
   }
 
   /**
@@ -554,7 +554,7 @@ export class PartitionLog implements FailureListener {
    * Prepares for `close` by syncing the log's files in the background. If nothing is appended afterwards, `close` does
    * not block.
    */
-  async settle(): Promise<void> {
+  async syncForShutdown(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     this.#writeFinalFiles();
     await this.sync();

@@ -22,7 +22,7 @@ export function countDeletableSegments(segments: readonly Segment[], nowMs: numb
     options,
     (_, next) => next !== undefined && next.baseOffset <= options.logStartOffset,
   );
-  if (!config.isDeleted) return count;
+  if (!config.hasDeletePolicy) return count;
   if (config.retentionMs >= 0) {
     const isExpired = (segment: Segment): boolean => nowMs - segment.largestTimestamp > config.retentionMs;
     count = Math.max(count, countWhile(segments, options, isExpired));

@@ -35,7 +35,7 @@ export class SegmentLifecycle {
     const { segments, directory } = this.#options;
     const segment = new Segment({ ...this.#settings(baseOffset), names: new Set() });
     segments.add(segment);
-    directory.noteNamesChanged();
+    directory.markEntriesUnsynced();
     return segment;
   }
 
@@ -89,7 +89,7 @@ export class SegmentLifecycle {
       this.removeLater(segment.markDeleted());
       producers.remove(segment.baseOffset);
     }
-    directory.noteNamesChanged();
+    directory.markEntriesUnsynced();
   }
 
   createCleaned(baseOffset: Offset): Segment {
@@ -112,7 +112,7 @@ export class SegmentLifecycle {
       if (source.baseOffset !== cleaned.baseOffset) producers.remove(source.baseOffset);
     }
     cleaned.renameSuffix(swapSuffix, '');
-    directory.noteNamesChanged();
+    directory.markEntriesUnsynced();
     return directory.sync();
   }
 

@@ -38,7 +38,7 @@ function createDirectory(seed: number, syncDelayMs: number) {
 }
 
 async function stop(world: SimulatedWorld, directory: LogDirectory) {
-  await world.settle(directory.settle());
+  await world.settle(directory.syncForShutdown());
   directory.close(41);
 }
 
@@ -96,7 +96,7 @@ test('files left unsynced by one shutdown are still recovered after a second shu
 
 test('a record that is appended between the sync and the close survives a power loss', async () => {
   const { world, directory } = createDirectory(1, slowSyncMs);
-  await world.settle(directory.settle());
+  await world.settle(directory.syncForShutdown());
   for (const log of directory.logs.values()) append(log, ['late'], {}, 3);
   const before = describeLogs(directory);
   directory.close(41);

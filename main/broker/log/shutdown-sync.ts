@@ -34,7 +34,7 @@ export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: 
   const writtenCount = logs.filter((log) => log.recoveryPoint < log.logEndOffset).length;
   await forEachConcurrently(logs, (log) => log.syncRecords());
   if (clock.monotonicMs() - startedMs <= Math.max(slowTotalMs, slowPerLogMs * writtenCount)) {
-    await forEachConcurrently(logs, (log) => log.settle());
+    await forEachConcurrently(logs, (log) => log.syncForShutdown());
     return new Set();
   }
   // Start with the largest logs, because they would take the longest to recover.
@@ -42,7 +42,7 @@ export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: 
   const deadlineMs = clock.monotonicMs() + extraSyncsMs;
   for (const log of remaining) {
     if (clock.monotonicMs() >= deadlineMs) break;
-    await ignoreDiskError(log.settle());
+    await ignoreDiskError(log.syncForShutdown());
     remaining.delete(log);
   }
   return remaining;

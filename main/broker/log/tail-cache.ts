@@ -95,7 +95,7 @@ export class TailCache {
    * in memory, the records are neither copied nor counted again. Copying them took a tenth of the CPU time under
    * produce load.
    */
-  own(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
+  retain(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;
     const frameBytes = records.buffer.byteLength;
     if (this.#queue.at(-1)?.records.buffer === records.buffer) return { records, heldBytes: 0 };
@@ -152,7 +152,7 @@ export class LogTailCache {
       this.clear();
       return;
     }
-    const { records: kept, heldBytes } = this.#cache.own(records);
+    const { records: kept, heldBytes } = this.#cache.retain(records);
     const entry = { owner: this, records: kept, firstOffset, nextOffset, heldBytes, isDropped: false };
     // Use an array literal for the first entry. `push` on an empty array reserves 16 extra slots, which wastes memory
     // across thousands of logs with one batch each.

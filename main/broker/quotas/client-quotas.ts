@@ -43,7 +43,7 @@ export class ClientQuotas {
   }
 
   /** True if no client quotas are defined, in which case nothing is measured. */
-  get isIdle(): boolean {
+  get hasNoQuotas(): boolean {
     return this.#image().clientQuotas.size === 0;
   }
 

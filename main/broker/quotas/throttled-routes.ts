@@ -34,7 +34,7 @@ export function wrapRoutesWithQuotas(routes: readonly Route[], quotas: ClientQuo
     return {
       ...route,
       handler: (context, request) =>
-        quotas.isIdle ? handler(context, request) : throttled({ route, quotas, clock }, context, request),
+        quotas.hasNoQuotas ? handler(context, request) : throttled({ route, quotas, clock }, context, request),
     };
   });
 }

@@ -21,18 +21,18 @@ test('extends the timeouts while syncs take 800 ms and reports each change once'
 
 test('extends the timeouts after repeated message delays and restores them 30 seconds later', () => {
   const timeouts = new AdaptiveTimeouts(laptop);
-  const changes = [300, 320, 310, 3].map((ms, index) => timeouts.noteWait(ms, index * 1000));
+  const changes = [300, 320, 310, 3].map((ms, index) => timeouts.noteSchedulingDelay(ms, index * 1000));
   expect(changes).toEqual([null, null, { syncMs: 0, waitMs: 300, fetchTimeoutMs: 1200 }, null]);
   expect([timeouts.electionTimeoutMs, timeouts.requestTimeoutMs]).toEqual([900, 1200]);
-  expect(timeouts.noteWait(3, 40_000)).toEqual({ syncMs: 0, waitMs: 0, fetchTimeoutMs: 600 });
+  expect(timeouts.noteSchedulingDelay(3, 40_000)).toEqual({ syncMs: 0, waitMs: 0, fetchTimeoutMs: 600 });
 });
 
 test('keeps the configured timeouts after a single freeze of the process', () => {
   const timeouts = new AdaptiveTimeouts(laptop);
-  expect([timeouts.noteWait(9000, 0), timeouts.noteWait(8700, 5), timeouts.noteWait(4, 300)]).toEqual([
-    null,
-    null,
-    null,
-  ]);
+  expect([
+    timeouts.noteSchedulingDelay(9000, 0),
+    timeouts.noteSchedulingDelay(8700, 5),
+    timeouts.noteSchedulingDelay(4, 300),
+  ]).toEqual([null, null, null]);
   expect(timeouts.fetchTimeoutMs).toBe(600);
 });

@@ -102,7 +102,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
    * Records that a message or timer was handled `ms` late. Returns the new fetch timeout and its causes if the change
    * is large enough to report, otherwise null.
    */
-  noteWait(ms: number, nowMs: number): TimeoutChange | null {
+  noteSchedulingDelay(ms: number, nowMs: number): TimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;
     this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - waitsRememberedMs);

@@ -257,7 +257,7 @@ export class QuorumStateMachine {
     const request = core.peers.finish(from, correlation);
     if (request === null || request.api !== response.api) return;
     if (response.api === 'apiVersions') return this.#changes.onVersions(from, response);
-    if (this.#validator.has(from, response)) return core.onFailed(from);
+    if (this.#validator.shouldIgnore(from, response)) return core.onFailed(from);
     if (response.error !== 'OTHER' && core.observe(response.epoch, response.leader)) return;
     const isUsable = response.error === 'NONE' || response.api === 'fetchSnapshot';
     if (!isUsable) return core.onFailed(from);

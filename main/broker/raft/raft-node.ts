@@ -352,7 +352,7 @@ export class RaftNode<R> {
       clock.soon(() => {
         this.#timer = null;
         if (this.#isClosed) return;
-        this.#noteWait(clock.monotonicMs() - deadlineMs);
+        this.#noteSchedulingDelay(clock.monotonicMs() - deadlineMs);
         this.#handleInput({ type: 'tick' });
       });
     });
@@ -497,8 +497,8 @@ export class RaftNode<R> {
     this.#journalTimeoutChange(this.#timeouts.noteSync(tookMs));
   }
 
-  #noteWait(ms: number): void {
-    this.#journalTimeoutChange(this.#timeouts.noteWait(ms, this.#options.runtime.clock.monotonicMs()));
+  #noteSchedulingDelay(ms: number): void {
+    this.#journalTimeoutChange(this.#timeouts.noteSchedulingDelay(ms, this.#options.runtime.clock.monotonicMs()));
   }
 
   #journalTimeoutChange(change: TimeoutChange | null): void {
@@ -520,7 +520,7 @@ export class RaftNode<R> {
       .then((response) => {
         if (this.#isClosed) return;
         if (response === null) return this.#handleInput({ type: 'failed', to, correlation });
-        if (request.api === 'fetch') this.#noteWait(clock.monotonicMs() - dueMs);
+        if (request.api === 'fetch') this.#noteSchedulingDelay(clock.monotonicMs() - dueMs);
         this.#handleInput({ type: 'response', from: to, correlation, response });
       })
       .catch(this.#ignoreAfterFailure);

@@ -26,7 +26,7 @@ export class RaftResponseValidator {
   }
 
   /** Returns true if the response must be ignored. */
-  has(from: number, response: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
+  shouldIgnore(from: number, response: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
     if (response.epoch >= raftEpochLimit) return true;
     const claim = this.#findLeaderConflict(from, response.epoch, response.leader) ?? this.#findFetchProblem(response);
     if (claim === null) {

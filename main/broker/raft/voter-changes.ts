@@ -42,12 +42,12 @@ export class VoterChangeHandler {
    */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
-    if ('error' in ready) return this.#refuse(token, 'addVoter', ready);
+    if ('error' in ready) return this.#reply(token, 'addVoter', ready);
     const { role, voters } = ready;
     const { voter } = request;
     if (voters.has(voter.id)) {
       const message = `The voter id for ${keyText(voter)} is already part of the set of voters ${voters.keysText()}.`;
-      return this.#refuse(token, 'addVoter', { error: 'DUPLICATE_VOTER', message });
+      return this.#reply(token, 'addVoter', { error: 'DUPLICATE_VOTER', message });
     }
     role.pendingChange = {
       api: 'addVoter',
@@ -121,12 +121,12 @@ export class VoterChangeHandler {
    */
   onRemoveVoter(token: ReplyToken, request: RemoveVoterRequest): void {
     const ready = this.#readyToChange('removing');
-    if ('error' in ready) return this.#refuse(token, 'removeVoter', ready);
+    if ('error' in ready) return this.#reply(token, 'removeVoter', ready);
     const { role, voters } = ready;
     const without = voters.withoutVoter(request.voter);
     if (without === null) {
       const message = `Cannot remove voter ${replicaKeyText(request.voter)} from the set of voters ${voters.keysText()}`;
-      return this.#refuse(token, 'removeVoter', { error: 'VOTER_NOT_FOUND', message });
+      return this.#reply(token, 'removeVoter', { error: 'VOTER_NOT_FOUND', message });
     }
     role.pendingChange = {
       api: 'removeVoter',
@@ -141,7 +141,7 @@ export class VoterChangeHandler {
 
   onUpdateVoter(token: ReplyToken, request: UpdateVoterRequest): void {
     const { role, epoch } = this.#core;
-    const refuse = (error: RaftError): void => this.#refuse(token, 'updateVoter', { error, message: null });
+    const refuse = (error: RaftError): void => this.#reply(token, 'updateVoter', { error, message: null });
     if (request.epoch < epoch) return refuse('FENCED_LEADER_EPOCH');
     if (request.epoch > epoch) return refuse('UNKNOWN_LEADER_EPOCH');
     if (role.name !== 'leader') return refuse('NOT_LEADER_OR_FOLLOWER');
@@ -165,7 +165,7 @@ export class VoterChangeHandler {
     if (isReconfigurable) this.#append(role, updated);
     else role.reportedVoters = updated;
     role.noteAlive(key, this.#core.nowMs);
-    this.#refuse(token, 'updateVoter', { error: 'NONE', message: null });
+    this.#reply(token, 'updateVoter', { error: 'NONE', message: null });
   }
 
   /** Called when the high watermark advances. Completes the pending change if its voters record is now committed. */
@@ -248,7 +248,7 @@ export class VoterChangeHandler {
     return offset;
   }
 
-  #refuse(token: ReplyToken, api: VoterChangeResponse['api'], { error, message }: Refusal): void {
+  #reply(token: ReplyToken, api: VoterChangeResponse['api'], { error, message }: Refusal): void {
     this.#core.replyChange(token, api, error, message);
   }
 }

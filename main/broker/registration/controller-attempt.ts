@@ -24,7 +24,7 @@ type Attempt<Q> = {
   readonly formerLeaderTimeoutMs: number;
 };
 
-type Outcome<P> = { readonly kind: 'answered'; readonly response: P } | { readonly kind: 'not-sent' | 'unknown' };
+type Outcome<P> = { readonly kind: 'responded'; readonly response: P } | { readonly kind: 'not-sent' | 'unknown' };
 
 /** How often a pending request checks whether the active controller has changed. */
 const movedCheckMs = 100;
@@ -46,7 +46,7 @@ export function attemptControllerRequest<Q, P>(
   };
   const outcomeWithoutResponse = (): Outcome<P> => ({ kind: isSent ? 'unknown' : 'not-sent' });
   const outcome = lane.send(leaderId, api, body, { timeoutMs }).then(
-    (response): Outcome<P> => (isNotController(response) ? { kind: 'not-sent' } : { kind: 'answered', response }),
+    (response): Outcome<P> => (isNotController(response) ? { kind: 'not-sent' } : { kind: 'responded', response }),
     (error: unknown) => {
       if (error instanceof NetworkError) return outcomeWithoutResponse();
       throw error;

@@ -105,7 +105,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
               formerLeaderTimeoutMs,
             };
             const outcome = await attemptControllerRequest(options, api, sendOptions);
-            if (outcome.kind === 'answered') return outcome.response;
+            if (outcome.kind === 'responded') return outcome.response;
             mayHaveBeenApplied ||= outcome.kind === 'unknown';
           }
         } finally {

@@ -35,20 +35,20 @@ function setUp(partMs = 0) {
     },
     isUrgent: (topic) => topic.startsWith('__'),
   });
-  return { world, applied, turns: queue };
+  return { world, applied, queue };
 }
 
 test('applies a small set of changes synchronously', () => {
-  const { applied, turns: queue } = setUp();
+  const { applied, queue } = setUp();
   const changes = { removed: [], changed: many('orders', 3) };
-  queue.take(changes);
+  queue.enqueue(changes);
   expect(applied).toEqual([changes]);
   expect(queue.isDone).toBe(true);
 });
 
 test('applies a large set in order and in chunks, but urgent topics immediately', async () => {
-  const { world, applied, turns: queue } = setUp();
-  queue.take({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
+  const { world, applied, queue } = setUp();
+  queue.enqueue({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
   await world.settle(queue.done());
   const later = applied.slice(1).map(({ changed }) => changed.length);
@@ -59,12 +59,12 @@ test('applies a large set in order and in chunks, but urgent topics immediately'
 });
 
 test("applies only a partition's latest change, and applies replica removals before replica creations", async () => {
-  const { world, applied, turns: queue } = setUp();
-  queue.take({ removed: [], changed: many('orders', 60) });
-  queue.take({ removed: [], changed: [assignment('orders', 59, 4)] });
+  const { world, applied, queue } = setUp();
+  queue.enqueue({ removed: [], changed: many('orders', 60) });
+  queue.enqueue({ removed: [], changed: [assignment('orders', 59, 4)] });
   const [gone] = many('orders', 1);
   if (gone === undefined) throw new Error('no partition');
-  queue.take({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
+  queue.enqueue({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
   await world.settle(queue.done());
   expect(applied[0]?.removed).toEqual([gone]);
   const changed = applied.flatMap((each) => each.changed);
@@ -77,8 +77,8 @@ test("applies only a partition's latest change, and applies replica removals bef
 
 test('yields to the event loop when its time slice is used up', async () => {
   const partsPerIteration = async (partMs: number): Promise<number> => {
-    const { world, applied, turns: queue } = setUp(partMs);
-    queue.take({ removed: [], changed: many('orders', 500) });
+    const { world, applied, queue } = setUp(partMs);
+    queue.enqueue({ removed: [], changed: many('orders', 500) });
     await world.settle(new Promise<void>((resolve) => world.runtimeFor(1).clock.soon(resolve)));
     const count = applied.length;
     queue.close();

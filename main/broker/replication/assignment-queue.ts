@@ -50,7 +50,7 @@ export class ReplicaAssignmentQueue {
   }
 
   /** Queues the changes. A small set is applied synchronously if the queue is empty. */
-  take(changes: AssignmentChanges): void {
+  enqueue(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;
     if (this.isDone && changes.removed.length + changes.changed.length <= changesPerIteration)
       return apply(changes, false);

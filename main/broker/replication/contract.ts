@@ -121,7 +121,7 @@ export type TransactionalAppendOptions = Pick<AppendAsLeaderOptions, 'verificati
  * The interface through which coordinators access the partitions of their internal topics. A coordinator reads a whole
  * partition when loading its state, and appends with acks=all.
  */
-export type PartitionHost = {
+export type CoordinatorPartitionAccess = {
   /**
    * Appends only if this broker is the leader in exactly `leaderEpoch`, so that a coordinator cannot write decisions
    * based on stale state. Throws ReplicationError, for example NOT_LEADER_OR_FOLLOWER or NOT_ENOUGH_REPLICAS.

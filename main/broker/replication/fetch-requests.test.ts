@@ -334,7 +334,7 @@ describe('a fetch session', () => {
 describe('a fetch with an unauthorized topic', () => {
   const secret = 'secret';
   const secretId = toTopicId('c2VjcmV0LXNlY3JldC1zZQ');
-  const refuses = (topicId: string): boolean => topicId === secretId;
+  const isUnauthorized = (topicId: string): boolean => topicId === secretId;
   const both = [testTopicId, secretId].map((topicId) => ({ topicId, partitions: [at(0, 0)] }));
 
   async function twoTopics(): Promise<ReplicaCluster> {
@@ -351,7 +351,7 @@ describe('a fetch with an unauthorized topic', () => {
   async function guardedFetch(cluster: ReplicaCluster, body: Writable<FetchRequest>): Promise<FetchResponse> {
     const version = fetchApi.versions.max;
     const decoded = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(version, body), version);
-    const reply = await cluster.node(1).replicas.fetch(decoded, version, refuses);
+    const reply = await cluster.node(1).replicas.fetch(decoded, version, isUnauthorized);
     return fetchApi.response.decodeFrom(fetchApi.response.encodeToBuffer(version, reply), version);
   }
 

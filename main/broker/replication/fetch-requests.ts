@@ -89,10 +89,10 @@ export class FetchRequestHandler {
   handle(
     request: FetchRequest,
     version: number,
-    refuses: FetchParameters['refuses'] = null,
+    isUnauthorized: FetchParameters['isUnauthorized'] = null,
   ): Writable<FetchResponse> | Promise<Writable<FetchResponse>> {
     const nowMs = this.clock.monotonicMs();
-    const fetch = this.parameters(request, version, refuses);
+    const fetch = this.parameters(request, version, isUnauthorized);
     const opened = this.openSession(request, version, fetch, nowMs);
     if (typeof opened === 'number') return { errorCode: opened, sessionId: noSessionId, responses: [] };
     const { session, mode } = opened;
@@ -133,7 +133,11 @@ export class FetchRequestHandler {
     this.sessions.close();
   }
 
-  private parameters(request: FetchRequest, version: number, refuses: FetchParameters['refuses']): FetchParameters {
+  private parameters(
+    request: FetchRequest,
+    version: number,
+    isUnauthorized: FetchParameters['isUnauthorized'],
+  ): FetchParameters {
     const replicaId = version >= 15 ? request.replicaState.replicaId : request.replicaId;
     const isFollower = replicaId >= 0;
     const maxBytes = Math.min(request.maxBytes, this.config.fetchMaxBytes, this.responseBytesMax());
@@ -148,7 +152,7 @@ export class FetchRequestHandler {
       maxBytes,
       requiresLeader: isFollower || version < 11,
       rackId: request.rackId,
-      refuses,
+      isUnauthorized,
     };
   }
 
@@ -444,8 +448,8 @@ class FetchWait implements FetchSessionWaiter {
   }
 }
 
-function isRefused({ topicId, topic }: FetchSessionEntry, { refuses }: FetchParameters): boolean {
-  return refuses !== null && refuses(topicId, topic);
+function isRefused({ topicId, topic }: FetchSessionEntry, { isUnauthorized }: FetchParameters): boolean {
+  return isUnauthorized !== null && isUnauthorized(topicId, topic);
 }
 
 /**
@@ -453,7 +457,7 @@ function isRefused({ topicId, topic }: FetchSessionEntry, { refuses }: FetchPara
  * for records despite authorization errors on other partitions.
  */
 function hasReadable(session: FetchSession, fetch: FetchParameters): boolean {
-  if (fetch.refuses === null) return session.entryCount > 0;
+  if (fetch.isUnauthorized === null) return session.entryCount > 0;
   for (const entry of session.entries()) if (!isRefused(entry, fetch)) return true;
   return false;
 }

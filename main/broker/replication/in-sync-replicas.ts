@@ -31,7 +31,7 @@ export type FollowerProgress = {
    * Only a fetch after this time can add the follower to the ISR. Earlier fetches were either already checked for an
    * ISR expansion, or sent while the follower was still in the ISR.
    */
-  evaluatedPollMs: number;
+  isrCheckedFetchMs: number;
 };
 
 export function newFollowerProgress(brokerId: BrokerId): FollowerProgress {
@@ -44,7 +44,7 @@ export function newFollowerProgress(brokerId: BrokerId): FollowerProgress {
     lastCaughtUpMs: -Infinity,
     brokerEpoch: -1,
     contact: null,
-    evaluatedPollMs: -Infinity,
+    isrCheckedFetchMs: -Infinity,
   };
 }
 
@@ -60,7 +60,7 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
   follower.lastCaughtUpMs = isInSync ? nowMs : -Infinity;
   follower.brokerEpoch = -1;
   follower.contact = null;
-  follower.evaluatedPollMs = -Infinity;
+  follower.isrCheckedFetchMs = -Infinity;
 }
 
 /**
@@ -120,11 +120,11 @@ export function isCaughtUp(
  */
 export function hasFetchPendingIsrCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
-  return polledMs > follower.evaluatedPollMs && nowMs - polledMs <= pollAgeMaxMs;
+  return polledMs > follower.isrCheckedFetchMs && nowMs - polledMs <= pollAgeMaxMs;
 }
 
 export function markFetchCheckedForIsr(follower: FollowerProgress): void {
-  follower.evaluatedPollMs = follower.contact?.lastFetchMs ?? follower.evaluatedPollMs;
+  follower.isrCheckedFetchMs = follower.contact?.lastFetchMs ?? follower.isrCheckedFetchMs;
 }
 
 /**

@@ -35,7 +35,7 @@ export type FetchParameters = {
    * The authorization check, which returns true for a topic that the client may not read. It receives the zero topic id
    * if the request uses topic names. The field is null if there is no authorizer.
    */
-  readonly refuses: ((topicId: string, topic: string) => boolean) | null;
+  readonly isUnauthorized: ((topicId: string, topic: string) => boolean) | null;
 };
 
 /** One partition's entry in the Fetch response, plus the size of its records. */

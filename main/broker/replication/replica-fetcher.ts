@@ -34,12 +34,12 @@ type FollowedPartition = {
   /** True if the leader's fetch session includes this partition. */
   isInSession: boolean;
   /**
-   * The fetch offset last sent for this partition. `sentEpoch` and `sentIn` are the leader epoch and sequence number of
-   * the same request.
+   * The fetch offset last sent for this partition. `sentEpoch` and `sentRequestNumber` are the leader epoch and
+   * sequence number of the same request.
    */
   sentOffset: number;
   sentEpoch: number;
-  sentIn: number;
+  sentRequestNumber: number;
   failureCount: number;
   delay: Deadline | null;
 };
@@ -124,7 +124,7 @@ export class ReplicaFetcher {
       isInSession: false,
       sentOffset: -1,
       sentEpoch: -1,
-      sentIn: 0,
+      sentRequestNumber: 0,
       failureCount: 0,
       delay: null,
     };
@@ -235,7 +235,7 @@ export class ReplicaFetcher {
       if (positions === undefined) byTopic.set(partition.topicId, (positions = []));
       entry.sentOffset = log.logEndOffset;
       entry.sentEpoch = partition.leaderEpoch;
-      entry.sentIn = sent.number;
+      entry.sentRequestNumber = sent.number;
       entry.isInSession = true;
       this.cancelForget(partition);
       positions.push({
@@ -377,7 +377,8 @@ export class ReplicaFetcher {
     const { partition } = entry;
     // Ignore a stale response. It is stale if the partition is no longer `ready`, was listed in a later request, or has
     // a new leader epoch.
-    if (entry.state !== 'ready' || entry.sentIn > sent.number || entry.sentEpoch !== partition.leaderEpoch) return;
+    if (entry.state !== 'ready' || entry.sentRequestNumber > sent.number || entry.sentEpoch !== partition.leaderEpoch)
+      return;
     if (partition.isClosed || partition.role.kind !== 'follower') return;
     try {
       switch (row.errorCode) {

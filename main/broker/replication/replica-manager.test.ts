@@ -358,7 +358,7 @@ describe('replication', () => {
   });
 });
 
-describe('PartitionHost', () => {
+describe('CoordinatorPartitionAccess', () => {
   test('append returns the offsets immediately and commits once the ISR has the records', async () => {
     const cluster = await threeNodes(20);
     const { replicas } = cluster.node(1);

@@ -39,7 +39,7 @@ import {
   type CoordinatorReadResult,
   type LeaderConnections,
   type PartitionAssignment,
-  type PartitionHost,
+  type CoordinatorPartitionAccess,
   type ReplicationConfig,
   type TransactionalAppendOptions,
   type ReplicationThrottles,
@@ -81,7 +81,7 @@ export type ReplicaManagerOptions = {
   readonly onStorageError: (topic: string, partition: number, error: DiskError) => void;
 };
 
-export class ReplicaManager implements PartitionHost {
+export class ReplicaManager implements CoordinatorPartitionAccess {
   readonly counters: ReplicationCounters = {
     bytesIn: 0,
     messagesIn: 0,
@@ -407,9 +407,9 @@ export class ReplicaManager implements PartitionHost {
   fetch(
     request: FetchRequest,
     version: number,
-    refuses: FetchParameters['refuses'] = null,
+    isUnauthorized: FetchParameters['isUnauthorized'] = null,
   ): Writable<FetchResponse> | Promise<Writable<FetchResponse>> {
-    const response = this.fetches.handle(request, version, refuses);
+    const response = this.fetches.handle(request, version, isUnauthorized);
     this.endEvent();
     return response;
   }

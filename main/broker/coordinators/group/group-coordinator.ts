@@ -29,7 +29,7 @@ import type {
 } from '../../../wire/protocol/messages/txn-offset-commit.ts';
 import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import type { PartitionHost } from '../../replication/contract.ts';
+import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
 import { responseFromCompletionCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
@@ -59,7 +59,7 @@ const loadChunkBytesMax = 256 * 1024;
 export type GroupCoordinatorOptions = {
   readonly nodeId: number;
   readonly config: GroupCoordinatorConfig;
-  readonly host: PartitionHost;
+  readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
   readonly random: Random;
   readonly journal: Journal;

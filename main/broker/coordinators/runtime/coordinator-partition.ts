@@ -22,7 +22,11 @@ import type {
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
 import { buildEndTransactionMarker } from '../../../wire/records/control-records.ts';
-import { ReplicationError, type PartitionHost, type TransactionalAppendOptions } from '../../replication/contract.ts';
+import {
+  ReplicationError,
+  type CoordinatorPartitionAccess,
+  type TransactionalAppendOptions,
+} from '../../replication/contract.ts';
 import { DiskError, type Clock, type Timer } from '../../../runtime/runtime.ts';
 import { CoordinatorCommitWaitQueue } from './commit-queue.ts';
 import { CoordinatorError } from './coordinator-error.ts';
@@ -32,7 +36,7 @@ import type { CoordinatorResult, StateMachineFactory, StateMachine } from './sta
 
 export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M extends StateMachine<R>> = {
   readonly topic: string;
-  readonly host: PartitionHost;
+  readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
   readonly journal: Journal;
   readonly family: CoordinatorRecordCodec<R>;

@@ -11,12 +11,12 @@ import { prepareCompression } from '../../../wire/records/compression/compressio
 import { readEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import { forEachBatch, type RecordBatch } from '../../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../../wire/records/record.ts';
-import type { PartitionHost } from '../../replication/contract.ts';
+import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export type LoaderOptions<R extends CoordinatorRecordShape> = {
-  readonly host: PartitionHost;
+  readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
   readonly topic: string;
   readonly partition: PartitionId;

@@ -32,7 +32,7 @@ import type {
 } from '../../../wire/protocol/messages/write-share-group-state.ts';
 import { coordinatorPartition, shareCoordinatorKey } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import type { PartitionHost } from '../../replication/contract.ts';
+import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -48,7 +48,7 @@ const loadChunkBytesMax = 256 * 1024;
 export type ShareCoordinatorOptions = {
   readonly nodeId: number;
   readonly config: ShareCoordinatorConfig;
-  readonly host: PartitionHost;
+  readonly host: CoordinatorPartitionAccess;
   /** Deletes the records before an offset in a partition of the state topic. */
   readonly deleteRecords: (topic: string, partition: number, beforeOffset: number) => void;
   readonly clock: Clock;

@@ -19,7 +19,7 @@ import {
 } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import type { PartitionHost } from '../../replication/contract.ts';
+import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -45,7 +45,7 @@ const transactionVersionFeature = 'transaction.version';
 export type TransactionCoordinatorOptions = Pick<TransactionMarkerSenderOptions, 'leaderOf' | 'send'> & {
   readonly nodeId: number;
   readonly config: TransactionCoordinatorConfig;
-  readonly host: PartitionHost;
+  readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
   readonly journal: Journal;
   readonly image: () => MetadataImage;

@@ -129,7 +129,7 @@ describe('a topic with overrides', () => {
       [2, 'c', 'retention.ms', '9223372036854775807'],
     );
     const config = topicLogConfig(compacted, settings, 'c');
-    expect([config.isCompacted, config.isDeleted]).toEqual([true, true]);
+    expect([config.isCompacted, config.hasDeletePolicy]).toEqual([true, true]);
     expect(config.retentionMs).toBe(Number.MAX_SAFE_INTEGER);
   });
 });
