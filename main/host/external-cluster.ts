@@ -216,7 +216,7 @@ export class ExternalCluster implements HostedCluster {
       handlers: this.#handlers,
       subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void) => {
         const end = this.#pushes.subscribe(channel, receive);
-        if (channel === 'cluster.delta') this.#watcher.soon();
+        if (channel === 'cluster.delta') this.#watcher.reschedule();
         return end;
       },
     };

@@ -113,7 +113,7 @@ class Campaign {
    * discards old events.
    */
   watch(): void {
-    const events = this.#supervisor.view.eventsSoFar;
+    const events = this.#supervisor.view.recentEvents;
     for (let index = events.length - 1; index >= 0; index--) {
       const event = events[index];
       if (event?.source !== 'supervisor') continue;

@@ -37,7 +37,7 @@ export async function run(args: string[]): Promise<number> {
   const clients = clientNames(repeatedOptionValues(parsed, 'client'));
   const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...localCertificateHostNames()];
   const options = { disk, clock, directory, hosts, clients };
-  const isNew = parsed.values['force'] === true || !directory.isFilled(disk);
+  const isNew = parsed.values['force'] === true || !directory.hasAuthority(disk);
   let issuedClients: readonly string[];
   if (isNew) {
     // Do not overwrite files such as a ca.pem that another tool created.

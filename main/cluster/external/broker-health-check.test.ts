@@ -16,7 +16,7 @@ function start(responseMs: () => number | null) {
     intervalMs: () => 1500,
     onChange: (id) => changes.push(healthCheck.isUnresponsive(id)),
   });
-  healthCheck.follow([1]);
+  healthCheck.setBrokers([1]);
   return { world, changes, healthCheck };
 }
 

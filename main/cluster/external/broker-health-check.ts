@@ -49,7 +49,7 @@ export class BrokerHealthCheck {
   }
 
   /** Replaces the set of monitored brokers. */
-  follow(brokerIds: readonly number[]): void {
+  setBrokers(brokerIds: readonly number[]): void {
     for (const [id, health] of this.#healthByBroker) {
       if (brokerIds.includes(id)) continue;
       const wasUnresponsive = this.isUnresponsive(id);
@@ -71,7 +71,7 @@ export class BrokerHealthCheck {
    * Reschedules the waiting checks with the current `intervalMs()`. Call it when that interval has changed, for example
    * after a page has opened.
    */
-  soon(): void {
+  reschedule(): void {
     for (const [id, health] of this.#healthByBroker)
       if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.intervalMs());
   }
@@ -86,7 +86,7 @@ export class BrokerHealthCheck {
   }
 
   stop(): void {
-    this.follow([]);
+    this.setBrokers([]);
   }
 
   #check(id: number, health: BrokerHealth): void {

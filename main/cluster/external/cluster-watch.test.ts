@@ -242,7 +242,7 @@ test('polls every 2 s with a page open, every 30 s without, and immediately when
   expect(page.polls - before).toBe(2);
   await cluster.world.runFor(5000);
   page.isOpen = true;
-  watch.soon();
+  watch.reschedule();
   await cluster.world.runFor(500);
   expect(page.polls - before).toBe(3);
   watch.stop();
@@ -254,7 +254,7 @@ test('a broker failure produces events, and if all brokers fail, the last view s
   await cluster.world.runFor(8000);
   const { view } = watch;
   expect(view.view().brokers.find(({ id }) => id === 3)).toMatchObject({ registration: 'fenced' });
-  const kinds = new Set(view.eventsSoFar.map(({ entry }) => entry.kind));
+  const kinds = new Set(view.recentEvents.map(({ entry }) => entry.kind));
   expect([...kinds].sort()).toEqual(
     expect.arrayContaining(['broker.fenced', 'partition.isrShrunk', 'partition.leaderElected']),
   );

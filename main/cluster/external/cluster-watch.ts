@@ -113,9 +113,9 @@ export class ClusterWatcher {
    * Reschedules the next poll and the health checks. Call this when a page opens, so that the shorter intervals apply
    * immediately.
    */
-  soon(): void {
+  reschedule(): void {
     if (this.#last !== null && !this.#isPolling) this.#schedulePoll();
-    this.#healthCheck.soon();
+    this.#healthCheck.reschedule();
   }
 
   /**
@@ -201,7 +201,9 @@ export class ClusterWatcher {
       // Slow polls lengthen the polling interval. Do not count the first poll, which also opens the connections, or a
       // poll that waited for a timeout.
       const isRepresentative =
-        this.#pollCount > 1 && brokerFailureCount === this.#brokerFailureCount && !observation.gaps.hasWaited;
+        this.#pollCount > 1 &&
+        brokerFailureCount === this.#brokerFailureCount &&
+        !observation.gaps.hasUnansweredRequest;
       if (isRepresentative) this.#tookMs = clock.monotonicMs() - startedMs;
     } finally {
       this.#isPolling = false;
@@ -256,7 +258,7 @@ export class ClusterWatcher {
     this.#pollCount += 1;
     this.#failure = null;
     this.#options.healthCheckClient.replaceNodes(observation.brokers.values());
-    this.#healthCheck.follow([...observation.brokers.keys()]);
+    this.#healthCheck.setBrokers([...observation.brokers.keys()]);
     this.#publishFacts(observation);
     this.#publishProblem();
     this.#publishBrokers(observation);

@@ -10,11 +10,11 @@ export class MissingPollData extends Map<string, string> {
    * True if a request in this poll got no response. The poll may then have waited for a timeout, so its duration must
    * not affect the polling interval.
    */
-  hasWaited = false;
+  hasUnansweredRequest = false;
 
   /** Marks the data named `what` as missing, with `error` as the reason. */
   fail(what: string, error: unknown): void {
-    this.hasWaited ||=
+    this.hasUnansweredRequest ||=
       error instanceof NetworkError || (error instanceof ClusterError && noResponseCodes.has(error.code));
     this.set(what, errorMessage(error));
   }

@@ -89,7 +89,7 @@ export class ActiveFaults {
     return faultsToApplyOnBroker(brokerId, this.#faults, this.#brokerIds());
   }
 
-  concerned(fault: Fault): number[] {
+  affectedBrokers(fault: Fault): number[] {
     return listBrokersAffectedByFault(fault, this.#brokerIds());
   }
 }

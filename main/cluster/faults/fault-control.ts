@@ -149,7 +149,7 @@ export class FaultControl {
    * Handles a broker's report that the client closed its connection while a `hold` fault was pausing its request or
    * response.
    */
-  givenUp(faultId: string): void {
+  onSenderDisconnected(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
     this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
@@ -173,7 +173,7 @@ export class FaultControl {
   }
 
   /** Handles the exit of a broker process, and stops waiting for its confirmations. */
-  gone(brokerId: number): void {
+  onBrokerExit(brokerId: number): void {
     this.confirmed(brokerId, Infinity);
     // End any `hold` fault that was pausing a message on this broker, because the message was lost with the process.
     for (const { id, fault, held } of this.#active.all) {
@@ -234,7 +234,7 @@ export class FaultControl {
   }
 
   async #apply(changed: readonly Fault[]): Promise<void> {
-    const affected = new Set(changed.flatMap((fault) => this.#active.concerned(fault)));
+    const affected = new Set(changed.flatMap((fault) => this.#active.affectedBrokers(fault)));
     await Promise.all([...affected].map((brokerId) => this.#applyTo(brokerId)));
   }
 

@@ -41,7 +41,7 @@ export class GroupAdmin {
     this.#undo = new OffsetUndo({
       client,
       clock,
-      memory: store,
+      store: store,
       coordinator: this.#coordinator,
       membersOf: async (groupId) => (await this.#describe(groupId)).members.length,
     });
@@ -77,24 +77,24 @@ export class GroupAdmin {
     const plan = await this.#plan(input, committed);
     if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
     if (plan.rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
-    const change = this.#undo.remember(groupId, 'reset', committed, plan.rows);
+    const change = this.#undo.recordChange(groupId, 'reset', committed, plan.rows);
     const errors = await this.#coordinator.commit(
       groupId,
       plan.rows.map(({ topic, partition, after }) => {
         return { topic, partition, committedOffset: after, committedLeaderEpoch: -1, metadata: '' };
       }),
     );
-    this.#undo.answered(change, errors);
+    this.#undo.removeRejectedOffsets(change, errors);
     const nameOf = (errorCode = -1): string | null => (errorCode === ErrorCode.NONE ? null : errorName(errorCode));
     return { rows: plan.rows.map((row, index) => ({ ...row, error: nameOf(errors[index]) })) };
   }
 
   async delete(groupId: string): Promise<void> {
-    const change = this.#undo.remember(groupId, 'deletion', await this.#fetchCommittedOrEmpty(groupId));
+    const change = this.#undo.recordChange(groupId, 'deletion', await this.#fetchCommittedOrEmpty(groupId));
     const body = { groupsNames: [groupId] };
     const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
     const errorCode = response.results[0]?.errorCode;
-    if (errorCode !== ErrorCode.NONE) this.#undo.forget(change);
+    if (errorCode !== ErrorCode.NONE) this.#undo.removeChange(change);
     requireGroupOk(errorCode);
     this.#client.forgetCoordinator(groupId);
   }
@@ -117,9 +117,9 @@ export class GroupAdmin {
     if (topicOffsets === undefined) {
       throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `group ${groupId} has no offsets for ${topic}`);
     }
-    const change = this.#undo.remember(groupId, 'deletion', new Map([[topic, topicOffsets]]));
+    const change = this.#undo.recordChange(groupId, 'deletion', new Map([[topic, topicOffsets]]));
     const errors = await this.#coordinator.deleteOffsets(groupId, [...topicOffsets.values()]);
-    this.#undo.answered(change, errors);
+    this.#undo.removeRejectedOffsets(change, errors);
     for (const errorCode of errors) requireGroupOk(errorCode);
   }
 

@@ -21,7 +21,7 @@ type OffsetUndoOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly coordinator: GroupCoordinatorClient;
-  readonly memory: OffsetChangeStore;
+  readonly store: OffsetChangeStore;
   membersOf(groupId: string): Promise<number>;
 };
 
@@ -46,7 +46,7 @@ export class OffsetUndo {
    * `committed` holds the old offsets and `rows` the new ones. By default, the change deletes all offsets in
    * `committed`.
    */
-  remember(
+  recordChange(
     groupId: string,
     kind: OffsetChange['kind'],
     committed: CommittedOffsets,
@@ -77,7 +77,7 @@ export class OffsetUndo {
    * Updates a saved change after the coordinator has responded, by removing the offsets that it rejected. `errors` has
    * one error code per offset, in order.
    */
-  answered(number: number, errors: readonly number[]): void {
+  removeRejectedOffsets(number: number, errors: readonly number[]): void {
     if (errors.every((errorCode) => errorCode === ErrorCode.NONE)) return;
     const acceptedOffsets = (change: OffsetChange): readonly ChangedOffset[] =>
       change.offsets.filter((_, index) => errors[index] === ErrorCode.NONE);
@@ -87,7 +87,7 @@ export class OffsetUndo {
     this.#write(changes.filter(({ offsets }) => offsets.length > 0));
   }
 
-  forget(number: number): void {
+  removeChange(number: number): void {
     this.#write(this.#read().filter((each) => each.number !== number));
   }
 
@@ -134,7 +134,7 @@ export class OffsetUndo {
     requireRestored(groupId, errors);
     const toDelete = offsets.filter(({ before }) => before === null);
     if (toDelete.length > 0) requireRestored(groupId, await coordinator.deleteOffsets(groupId, toDelete));
-    this.forget(number);
+    this.removeChange(number);
     return { partitions: offsets.length };
   }
 
@@ -185,7 +185,7 @@ export class OffsetUndo {
    */
   #stored(): readonly OffsetChange[] {
     try {
-      return this.#options.memory.read();
+      return this.#options.store.read();
     } catch (error) {
       if (error instanceof ClusterError) return [];
       throw error;
@@ -199,7 +199,7 @@ export class OffsetUndo {
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;
     try {
-      this.#options.memory.write(changes);
+      this.#options.store.write(changes);
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
     }

@@ -76,7 +76,7 @@ export function compileValueExpression(text: string): (scope: FilterScope) => un
 
 function parse(text: string, timeZone: TimeZone): Evaluate {
   if (text.length > expressionLengthMax) throw new FilterError(`longer than ${expressionLengthMax} characters`, 0);
-  return new Parser(tokenizeFilter(text), timeZone).whole();
+  return new Parser(tokenizeFilter(text), timeZone).parse();
 }
 
 class Parser {
@@ -90,7 +90,7 @@ class Parser {
     this.#timeZone = timeZone;
   }
 
-  whole(): Evaluate {
+  parse(): Evaluate {
     const evaluate = this.#or();
     const rest = this.#peek();
     if (rest.kind !== 'end') throw unexpected(rest);

@@ -17,7 +17,7 @@ export function compileRecordMatcher({
   const wanted = text.toLowerCase();
   const filter = expression.trim() === '' ? null : compileFilter(expression, timeZone);
   return (record) => {
-    if (wanted !== '' && !record.holds(wanted)) return 'no';
+    if (wanted !== '' && !record.containsText(wanted)) return 'no';
     if (filter === null) return 'yes';
     try {
       return filter(record) ? 'yes' : 'no';

@@ -172,7 +172,7 @@ export class MessageProducer {
     const { topic, acks, partition } = destination;
     const compression = destination.compression === 'auto' ? this.#autoCompression : destination.compression;
     const { clock } = this.#runtime;
-    const identity = destination.identity?.isSpent === false ? destination.identity : null;
+    const identity = destination.identity?.isRetired === false ? destination.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
     const records = buildBatch({ compression, ...idempotenceOptions(identity, log) }, list);
     const startedMs = clock.monotonicMs();
@@ -186,7 +186,7 @@ export class MessageProducer {
       if (attempt.kind === 'completed' && attempt.response === null) return null;
       const result = attempt.kind === 'completed' ? attempt.response?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
-        identity?.wrote(log, list.length);
+        identity?.advanceSequence(log, list.length);
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
@@ -200,7 +200,7 @@ export class MessageProducer {
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
       if (!mayRetry || clock.monotonicMs() - startedMs > (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs)) {
         const isUnknown = mayBeWritten && !isRecordError;
-        if (identity !== null && (isUnknown || isProducerIdUnknown)) identity.isSpent = true;
+        if (identity !== null && (isUnknown || isProducerIdUnknown)) identity.isRetired = true;
         if (isUnknown) throw unknownOutcomeError(code, topic, partition);
         if (attempt.kind === 'unsent') throw notSentError(attempt.reason, { topic, partition, leader });
         // The broker no longer knows the producer id and has not appended this batch, so resend it without an id.

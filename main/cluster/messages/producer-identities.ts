@@ -16,7 +16,7 @@ export class ProducerIdentity {
    * True if this producer id must not be used again. That happens when a broker no longer knows the id, or when a batch
    * has an unknown outcome, which makes the next sequence number unknown too.
    */
-  isSpent = false;
+  isRetired = false;
 
   constructor(producerId: number, producerEpoch: number) {
     this.producerId = producerId;
@@ -27,7 +27,7 @@ export class ProducerIdentity {
     return this.#next.get(partitionKey) ?? 0;
   }
 
-  wrote(partitionKey: string, count: number): void {
+  advanceSequence(partitionKey: string, count: number): void {
     this.#next.set(partitionKey, (this.sequenceIn(partitionKey) + count) % sequenceCount);
   }
 }
@@ -55,6 +55,6 @@ export class ProducerIdentityPool {
   }
 
   release(identity: ProducerIdentity): void {
-    if (!identity.isSpent && this.#idle.length < idleMax) this.#idle.push(identity);
+    if (!identity.isRetired && this.#idle.length < idleMax) this.#idle.push(identity);
   }
 }

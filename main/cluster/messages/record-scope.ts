@@ -56,7 +56,7 @@ export class SearchableRecord implements FilterScope {
   }
 
   /** Whether the key, value or a header contains `wanted`, which must be lower case. */
-  holds(wanted: string): boolean {
+  containsText(wanted: string): boolean {
     return (
       containsDisplayedText(this.#read('value'), wanted) ||
       containsDisplayedText(this.#read('key'), wanted) ||

@@ -26,7 +26,7 @@ export class TlsDirectory {
   }
 
   /** Whether the directory contains a CA certificate and its key. */
-  isFilled(disk: Disk): boolean {
+  hasAuthority(disk: Disk): boolean {
     return disk.exists(this.authorityFile) && disk.exists(this.authorityKeyFile);
   }
 

@@ -91,7 +91,7 @@ async function readSettings(
   const response = await gaps.attempt('broker-settings', [subject], request);
   if (response === null) return { settings: null, isUnreachable: true };
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
-  if (!gaps.accepts('broker-settings', errorCode, subject)) return { settings: null };
+  if (!gaps.checkErrorCode('broker-settings', errorCode, subject)) return { settings: null };
   // Filter the configs again, because some Kafka-compatible services ignore `configurationKeys`.
   const requested = configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name));
   return { settings: toConfigValuesByName(requested) };
@@ -107,10 +107,10 @@ export async function readLogDirs(
     const subject = `broker ${id}`;
     const request = client.send(id, describeLogDirsApi, { topics: null }, { timeoutMs });
     const response = await gaps.attempt('log-dirs', [subject], request);
-    if (response === null || !gaps.accepts('log-dirs', response.errorCode, subject)) return;
+    if (response === null || !gaps.checkErrorCode('log-dirs', response.errorCode, subject)) return;
     // Before version 3, an unauthorized client gets an empty list instead of an error.
     const listError = response.results.length === 0 ? ErrorCode.CLUSTER_AUTHORIZATION_FAILED : ErrorCode.NONE;
-    if (!gaps.accepts('log-dirs', listError, subject)) return;
+    if (!gaps.checkErrorCode('log-dirs', listError, subject)) return;
     const dirs = response.results.map(({ logDir, errorCode, totalBytes, usableBytes, topics }): LogDirContents => {
       const replicas = topics.flatMap(({ name, partitions }) =>
         partitions.map((each) => ({ topic: name, partition: each.partitionIndex, sizeBytes: each.partitionSize })),

@@ -39,7 +39,7 @@ export async function readGroups(client: ClusterClient, gaps: ShapeGaps): Promis
     client.nodeIds.map(async (coordinator) => {
       const subject = `broker ${coordinator}`;
       const response = await gaps.attempt('groups', [subject], client.send(coordinator, listGroupsApi, {}));
-      if (response === null || !gaps.accepts('groups', response.errorCode, subject)) return;
+      if (response === null || !gaps.checkErrorCode('groups', response.errorCode, subject)) return;
       for (const chunk of splitIntoChunks(response.groups, groupsPerRequest)) {
         for (const group of await readChunk(client, coordinator, chunk, gaps)) groups.set(group.groupId, group);
       }
@@ -60,7 +60,7 @@ async function readChunk(
   const partitionCount = client.topic(offsetsTopic)?.partitions.length ?? 0;
   return listed.map(({ groupId, groupType, protocolType, groupState }): ShapeGroup => {
     const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, detail = null } = described?.get(groupId) ?? {};
-    const known = described !== null && gaps.accepts('group-members', errorCode, groupId) ? detail : null;
+    const known = described !== null && gaps.checkErrorCode('group-members', errorCode, groupId) ? detail : null;
     const members = known?.members ?? [];
     const assignment = mergeAssignments(members);
     const subscribed = [...members.flatMap(({ topics }) => topics), ...assignment.map(({ topic }) => topic)];
@@ -102,13 +102,13 @@ async function readGroupOffsets(
   const committed = await gaps.attempt('group-offsets', otherIds, fetchListedOffsets(client, coordinator, listed));
   for (const [groupId, response] of committed ?? []) {
     const { errorCode, offsets } = extractCommittedOffsets(response, (topicId) => names.get(topicId) ?? null);
-    if (!gaps.accepts('group-offsets', errorCode, groupId)) continue;
+    if (!gaps.checkErrorCode('group-offsets', errorCode, groupId)) continue;
     const own = offsets.map(({ topic, partition, committedOffset }) => ({ topic, partition, offset: committedOffset }));
     byGroup.set(groupId, own);
   }
   const shared = await gaps.attempt('group-offsets', shareIds, fetchShareOffsets(client, coordinator, shareIds));
   for (const [groupId, { errorCode, offsets }] of shared ?? []) {
-    if (!gaps.accepts('group-offsets', errorCode, groupId)) continue;
+    if (!gaps.checkErrorCode('group-offsets', errorCode, groupId)) continue;
     const own = offsets.flatMap(({ topic, partition, startOffset }) =>
       startOffset === null ? [] : [{ topic, partition, offset: startOffset }],
     );

@@ -47,7 +47,8 @@ export async function readOffsets<Part extends string>(
     const response = await gaps.attempt(part, byTopic.keys(), client.send(leader, listOffsetsApi, body, { timeoutMs }));
     for (const { name, partitions } of response?.topics ?? []) {
       for (const { partitionIndex, errorCode, offset, timestamp } of partitions) {
-        if (gaps.accepts(part, errorCode, name)) found.set(partitionName(name, partitionIndex), { offset, timestamp });
+        if (gaps.checkErrorCode(part, errorCode, name))
+          found.set(partitionName(name, partitionIndex), { offset, timestamp });
       }
     }
   };

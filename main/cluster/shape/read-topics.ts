@@ -48,7 +48,9 @@ export async function readTopics(
 ): Promise<readonly ShapeTopic[]> {
   const listed = metadata.topics
     .flatMap(({ name, topicId, errorCode, isInternal, partitions }) =>
-      name !== null && gaps.accepts('topics', errorCode, name) ? [{ name, topicId, isInternal, partitions }] : [],
+      name !== null && gaps.checkErrorCode('topics', errorCode, name)
+        ? [{ name, topicId, isInternal, partitions }]
+        : [],
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
@@ -143,7 +145,7 @@ async function readSettings(
     const results = new Map(response.results.map((result) => [result.resourceName, result]));
     for (const name of chunk) {
       const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = results.get(name) ?? {};
-      if (!gaps.accepts('topic-settings', errorCode, name)) continue;
+      if (!gaps.checkErrorCode('topic-settings', errorCode, name)) continue;
       const explicit = configs.filter((config) => toConfigView(config).source === 'topic');
       settings.set(name, {
         explicitSettings: toConfigValuesByName(explicit),
@@ -181,7 +183,7 @@ export async function detectHiddenTopics(
 export async function readIsElrEnabled(client: ClusterClient, gaps: ShapeGaps): Promise<boolean | null> {
   const request = client.sendToAny(apiVersionsApi, { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' });
   const response = await gaps.attempt('eligible-leaders', [], request);
-  if (response === null || !gaps.accepts('eligible-leaders', response.errorCode)) return null;
+  if (response === null || !gaps.checkErrorCode('eligible-leaders', response.errorCode)) return null;
   return response.finalizedFeatures.some(
     ({ name, maxVersionLevel }) => name === 'eligible.leader.replicas.version' && maxVersionLevel >= 1,
   );

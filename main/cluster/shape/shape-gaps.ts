@@ -16,7 +16,7 @@ export class ShapeGaps<Part extends string = ShapePart> {
   }
 
   /** Returns true if the error code is NONE. Otherwise notes that `part` could not be read, and returns false. */
-  accepts(part: Part, errorCode: number, ...subjects: readonly string[]): boolean {
+  checkErrorCode(part: Part, errorCode: number, ...subjects: readonly string[]): boolean {
     if (errorCode !== ErrorCode.NONE) this.add(part, describeErrorCode(errorName(errorCode)), subjects);
     return errorCode === ErrorCode.NONE;
   }

@@ -48,7 +48,7 @@ beforeEach(() => {
   world = new SimulatedWorld({ seed: 1 });
   [children, journalKinds, forwarded, failures, isStopping] = [[], [], [], [], false];
   broker = new SupervisedBroker({
-    place: { id: 2, port: 9092, controllerPort: 9192, rack: null },
+    topologyEntry: { id: 2, port: 9092, controllerPort: 9192, rack: null },
     clock: world.runtimeFor(1).clock,
     processes: processes as Processes,
     script: 'broker.js',
@@ -58,7 +58,7 @@ beforeEach(() => {
       note: ({ kind }) => void journalKinds.push(kind),
       changed: () => undefined,
       report: ({ type }) => void forwarded.push(type),
-      gone: () => undefined,
+      onBrokerExit: () => undefined,
       failed: ({ message }) => void failures.push(message),
       isStopping: () => isStopping,
     },

@@ -22,7 +22,7 @@ export type SupervisorCallbacks = {
   changed(): void;
   report(report: ForwardedBrokerReport): void;
   /** Called when the process has exited, before the exit is recorded in the journal. */
-  gone(): void;
+  onBrokerExit(): void;
   /** Called when the process exits unexpectedly. */
   failed(failure: BrokerFailure): void;
   /** Whether the cluster is stopping, in which case an exit is not a failure. */
@@ -30,7 +30,7 @@ export type SupervisorCallbacks = {
 };
 
 export type SupervisedBrokerOptions = {
-  readonly place: TopologyBroker;
+  readonly topologyEntry: TopologyBroker;
   readonly clock: Clock;
   readonly processes: Processes;
   /** The path of the bundled script that the broker process runs. */
@@ -60,8 +60,8 @@ export class SupervisedBroker {
     this.#options = options;
   }
 
-  get place(): TopologyBroker {
-    return this.#options.place;
+  get topologyEntry(): TopologyBroker {
+    return this.#options.topologyEntry;
   }
 
   get isAlive(): boolean {
@@ -94,14 +94,14 @@ export class SupervisedBroker {
 
   /** Spawns the broker process with `configFile`. Call `serving()` to wait until the broker is ready. */
   start(configFile: string, cause: string | null): void {
-    const { place, clock, processes, script, logFile } = this.#options;
+    const { topologyEntry: topologyEntry, clock, processes, script, logFile } = this.#options;
     this.#phase = null;
     this.#failure = null;
     this.#powerLost = null;
     this.#metricsPort = null;
     this.#startedWallMs = clock.wallMs();
     const process = new BrokerProcess(
-      place.id,
+      topologyEntry.id,
       processes,
       { script, args: [configFile], outputFile: logFile },
       {
@@ -111,25 +111,25 @@ export class SupervisedBroker {
       },
     );
     this.#process = process;
-    this.#note({ kind: 'process.started', brokerId: place.id, pid: process.pid }, cause);
+    this.#note({ kind: 'process.started', brokerId: topologyEntry.id, pid: process.pid }, cause);
   }
 
   /** Resolves when the broker is unfenced. Throws ClusterError if the process exits or the deadline passes. */
   async serving(deadlineMs: number): Promise<void> {
     const process = this.#process;
-    const { clock, place, logFile, startTimeoutMs } = this.#options;
+    const { clock, topologyEntry: topologyEntry, logFile, startTimeoutMs } = this.#options;
     while (this.#phase !== 'running') {
       if (process?.isAlive !== true) {
         throw new ClusterError(
           'BROKER_FAILED',
-          this.#failure?.message ?? `broker ${place.id} ended`,
+          this.#failure?.message ?? `broker ${topologyEntry.id} ended`,
           this.#failure?.advice ?? null,
         );
       }
       if (clock.monotonicMs() >= deadlineMs) {
         throw new ClusterError(
           'BROKER_NOT_READY',
-          `broker ${place.id} did not become ready within ${startTimeoutMs / 1000} s (it is ${this.#phase ?? 'starting'})`,
+          `broker ${topologyEntry.id} did not become ready within ${startTimeoutMs / 1000} s (it is ${this.#phase ?? 'starting'})`,
           `see ${logFile}; a quorum needs a majority of the brokers`,
         );
       }
@@ -150,10 +150,10 @@ export class SupervisedBroker {
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();
     process.stop({ isDataKept });
-    this.#note({ kind: 'process.stopping', brokerId: this.place.id, pid: process.pid }, cause);
+    this.#note({ kind: 'process.stopping', brokerId: this.topologyEntry.id, pid: process.pid }, cause);
     const isForced = await this.#waitForExit(process, stopTimeoutMs);
     if (!isForced || !isDataKept) return;
-    const message = `broker ${this.place.id} was killed, because its shutdown made no progress for ${stopTimeoutMs / 1000} s`;
+    const message = `broker ${this.topologyEntry.id} was killed, because its shutdown made no progress for ${stopTimeoutMs / 1000} s`;
     const advice = `its next start recovers its logs; see ${this.#options.logFile}`;
     this.#failure = { message, advice };
     this.#options.supervisor.changed();
@@ -167,14 +167,14 @@ export class SupervisedBroker {
 
   async kill(): Promise<void> {
     const process = this.#running();
-    this.#note({ kind: 'process.killed', brokerId: this.place.id, pid: process.pid }, 'broker.kill');
+    this.#note({ kind: 'process.killed', brokerId: this.topologyEntry.id, pid: process.pid }, 'broker.kill');
     process.kill();
     await process.exited;
   }
 
   pause(): void {
     const process = this.#running();
-    const { id } = this.place;
+    const { id } = this.topologyEntry;
     if (!process.pause()) {
       const isRunning = process.state === 'running' || process.state === 'starting';
       const problem = isRunning ? 'could not be frozen: its process is ending' : `is ${process.state}, not running`;
@@ -185,7 +185,7 @@ export class SupervisedBroker {
 
   resume(): void {
     const process = this.#running();
-    const { id } = this.place;
+    const { id } = this.topologyEntry;
     if (!process.resume()) {
       throw new ClusterError('BROKER_NOT_PAUSED', `broker ${id} is ${process.state}, not paused`);
     }
@@ -194,7 +194,7 @@ export class SupervisedBroker {
 
   async losePower({ torn }: PowerLossOptions): Promise<void> {
     const process = this.#running();
-    const { id } = this.place;
+    const { id } = this.topologyEntry;
     if (process.state === 'paused') {
       throw new ClusterError(
         'BROKER_PAUSED',
@@ -237,10 +237,10 @@ export class SupervisedBroker {
   }
 
   #onExit({ pid }: BrokerProcess, status: ExitStatus, wanted: boolean): void {
-    const { place, supervisor, logFile } = this.#options;
-    const brokerId = place.id;
+    const { topologyEntry: topologyEntry, supervisor, logFile } = this.#options;
+    const brokerId = topologyEntry.id;
     this.#phase = null;
-    supervisor.gone();
+    supervisor.onBrokerExit();
     if (this.#powerLost !== null) {
       this.#note({ kind: 'process.powerLost', brokerId, pid, ...this.#powerLost }, 'power-loss');
     }
@@ -283,7 +283,7 @@ export class SupervisedBroker {
   /** Returns the live process, or throws ClusterError. */
   #running(): BrokerProcess {
     if (this.#process?.isAlive === true) return this.#process;
-    const { id } = this.place;
+    const { id } = this.topologyEntry;
     throw new ClusterError(
       'BROKER_NOT_RUNNING',
       `broker ${id} is not running`,

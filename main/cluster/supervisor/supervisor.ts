@@ -85,7 +85,9 @@ export class Supervisor implements ClusterControl {
   constructor(options: SupervisorOptions) {
     this.#options = options;
     this.#topology = options.topology;
-    this.#brokers = new Map(options.topology.brokers.map((place) => [place.id, this.#createSupervisedBroker(place)]));
+    this.#brokers = new Map(
+      options.topology.brokers.map((topologyEntry) => [topologyEntry.id, this.#createSupervisedBroker(topologyEntry)]),
+    );
     this.view = new ClusterViewState({
       clusterId: options.topology.clusterId,
       bootstrap: clientBootstrapServers(options.topology),
@@ -189,20 +191,24 @@ export class Supervisor implements ClusterControl {
    */
   async addBroker(rack: string | null): Promise<{ readonly brokerId: number; readonly serving: Promise<void> }> {
     const { runtime, freePorts } = this.#options;
-    const place = await assignAddedBrokerPorts({ network: runtime.network, free: freePorts }, this.#topology, rack);
+    const topologyEntry = await assignAddedBrokerPorts(
+      { network: runtime.network, free: freePorts },
+      this.#topology,
+      rack,
+    );
     this.#requireNotStopping();
-    const broker = this.#createSupervisedBroker(place);
-    this.#brokers.set(place.id, broker);
-    this.#changeTopology([...this.#topology.brokers, place]);
+    const broker = this.#createSupervisedBroker(topologyEntry);
+    this.#brokers.set(topologyEntry.id, broker);
+    this.#changeTopology([...this.#topology.brokers, topologyEntry]);
     const deadlineMs = runtime.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
     const serving = broker.serving(deadlineMs).then(() => this.#waitUntilAllVisible(deadlineMs));
-    return { brokerId: place.id, serving };
+    return { brokerId: topologyEntry.id, serving };
   }
 
   /** Throws ClusterError if the broker does not exist or is one of the initial quorum voters. */
   requireRemovable(brokerId: number): void {
-    if (this.#broker(brokerId).place.isObserver !== true) throw voterNotRemovableError(brokerId);
+    if (this.#broker(brokerId).topologyEntry.isObserver !== true) throw voterNotRemovableError(brokerId);
   }
 
   isAlive(brokerId: number): boolean {
@@ -261,7 +267,7 @@ export class Supervisor implements ClusterControl {
     this.#options.directory.writeTopology(this.#topology);
     this.view.setFacts({ bootstrap: clientBootstrapServers(this.#topology) });
     for (const broker of this.#brokers.values()) {
-      broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.place.id) });
+      broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }
     void this.#faults.brokersChanged();
   }
@@ -350,8 +356,8 @@ export class Supervisor implements ClusterControl {
 
   /** Lists the brokers that have been started, each with its current or last process. */
   brokers(): { id: number; pid: number; state: ProcessState }[] {
-    return [...this.#brokers.values()].flatMap(({ place, process }) =>
-      process === null ? [] : [{ id: place.id, pid: process.pid, state: process.state }],
+    return [...this.#brokers.values()].flatMap(({ topologyEntry: topologyEntry, process }) =>
+      process === null ? [] : [{ id: topologyEntry.id, pid: process.pid, state: process.state }],
     );
   }
 
@@ -375,15 +381,15 @@ export class Supervisor implements ClusterControl {
     return event.id;
   }
 
-  #createSupervisedBroker(place: TopologyBroker): SupervisedBroker {
+  #createSupervisedBroker(topologyEntry: TopologyBroker): SupervisedBroker {
     const { runtime, processes, brokerScript, onBrokerEnd } = this.#options;
-    const brokerId = place.id;
+    const brokerId = topologyEntry.id;
     const broker = new SupervisedBroker({
-      place,
+      topologyEntry: topologyEntry,
       clock: runtime.clock,
       processes,
       script: brokerScript,
-      logFile: this.#logFile(place),
+      logFile: this.#logFile(topologyEntry),
       startTimeoutMs: this.#startTimeoutMs,
       supervisor: {
         note: (entry, cause) => {
@@ -392,8 +398,8 @@ export class Supervisor implements ClusterControl {
         },
         changed: () => this.#publish(broker),
         report: (report) => this.#onReport(brokerId, report),
-        gone: () => {
-          this.#faults.gone(brokerId);
+        onBrokerExit: () => {
+          this.#faults.onBrokerExit(brokerId);
           this.requestListener?.brokerGone(brokerId);
         },
         failed: (failure) => {
@@ -414,26 +420,26 @@ export class Supervisor implements ClusterControl {
   #start(broker: SupervisedBroker, cause: string | null): void {
     const { directory, socketDirectory } = this.#options;
     const topology = this.#topology;
-    const { place } = broker;
+    const { topologyEntry: topologyEntry } = broker;
     const config: BrokerProcessConfig = {
       properties: buildBrokerProperties(
         topology,
-        place,
-        directory.logDirs(place.id, topology.logDirs ?? 1),
+        topologyEntry,
+        directory.logDirs(topologyEntry.id, topology.logDirs ?? 1),
         directory.tls,
       ),
       clusterId: topology.clusterId,
-      logFile: this.#logFile(place),
-      lockFile: directory.file(`node-${place.id}.lock`),
+      logFile: this.#logFile(topologyEntry),
+      lockFile: directory.file(`node-${topologyEntry.id}.lock`),
       telemetryIntervalMs,
-      ...(place.metricsPort === undefined ? {} : { metricsPort: place.metricsPort }),
+      ...(topologyEntry.metricsPort === undefined ? {} : { metricsPort: topologyEntry.metricsPort }),
       ...(topology.secured?.isOnlyWay === true
-        ? { privateSockets: { directory: socketDirectory, ports: [place.port, place.controllerPort] } }
+        ? { privateSockets: { directory: socketDirectory, ports: [topologyEntry.port, topologyEntry.controllerPort] } }
         : {}),
-      neighbours: otherBrokerPorts(topology, place.id),
-      faults: this.#faults.faultsFor(place.id),
+      neighbours: otherBrokerPorts(topology, topologyEntry.id),
+      faults: this.#faults.faultsFor(topologyEntry.id),
     };
-    broker.start(directory.writeBrokerConfig(place.id, config), cause);
+    broker.start(directory.writeBrokerConfig(topologyEntry.id, config), cause);
   }
 
   #onReport(brokerId: number, report: ForwardedBrokerReport): void {
@@ -443,7 +449,7 @@ export class Supervisor implements ClusterControl {
       case 'message-held':
         return this.#faults.onMessageHeld(report);
       case 'message-given-up':
-        return this.#faults.givenUp(report.faultId);
+        return this.#faults.onSenderDisconnected(report.faultId);
       case 'requests-failed':
         return this.#faults.requestsFailed(report.faultId, report.failedRequests);
       case 'requests':
@@ -473,9 +479,9 @@ export class Supervisor implements ClusterControl {
     throw new ClusterError('UNKNOWN_BROKER', `there is no broker ${brokerId}`, `this cluster has ${ids}`);
   }
 
-  #publish({ place, metricsPort, status }: SupervisedBroker): void {
+  #publish({ topologyEntry: topologyEntry, metricsPort, status }: SupervisedBroker): void {
     this.#updateClusterState();
-    const { id, port, controllerPort, rack, isObserver: isAdded = false } = place;
+    const { id, port, controllerPort, rack, isObserver: isAdded = false } = topologyEntry;
     const { host } = this.#topology;
     const logDir = this.#options.directory.logDir(id);
     this.view.setProcess({ id, host, port, controllerPort, metricsPort, rack, isAdded, logDir }, status);

@@ -8,7 +8,7 @@ export class ChangedKeys<Key> {
     return this.#changed;
   }
 
-  get gone(): ReadonlySet<Key> {
+  get removed(): ReadonlySet<Key> {
     return this.#gone;
   }
 

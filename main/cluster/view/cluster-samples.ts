@@ -18,7 +18,7 @@ const partitionsMax = 500;
  */
 const commitsWithoutMembers = 3;
 
-type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly pace: GroupRateTracker };
+type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly rates: GroupRateTracker };
 
 export class ClusterSampler {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
@@ -60,9 +60,9 @@ export class ClusterSampler {
     const sampled = views.length <= groupsMax ? views : views.toSorted((a, b) => rank(a) - rank(b)).slice(0, groupsMax);
     for (const view of sampled) {
       present.add(view.groupId);
-      const state = this.#groups.get(view.groupId) ?? { samples: [], pace: new GroupRateTracker() };
+      const state = this.#groups.get(view.groupId) ?? { samples: [], rates: new GroupRateTracker() };
       this.#groups.set(view.groupId, state);
-      const sample = groupSample(view, state.pace, monotonicMs);
+      const sample = groupSample(view, state.rates, monotonicMs);
       groups[view.groupId] = sample;
       keep(state.samples, { ...sample, wallMs });
     }
@@ -84,12 +84,12 @@ function keep<T>(samples: T[], sample: T): void {
   if (samples.length > samplesMax) samples.shift();
 }
 
-function groupSample(view: GroupView, pace: GroupRateTracker, monotonicMs: number): GroupSample {
+function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: number): GroupSample {
   const partitionLags: Record<string, number | null> = {};
   for (const each of view.partitions.slice(0, partitionsMax)) {
     partitionLags[`${each.topic}-${each.partition}`] = each.lag;
   }
-  return { lag: view.totalLag, ...pace.add(view, monotonicMs), partitionLags };
+  return { lag: view.totalLag, ...rates.add(view, monotonicMs), partitionLags };
 }
 
 /** Computes a group's consumption rate, the growth rate of its topics, and its time to drain. */

@@ -149,7 +149,7 @@ export class ClusterViewState {
     return this.#facts;
   }
 
-  get eventsSoFar(): readonly JournalEvent[] {
+  get recentEvents(): readonly JournalEvent[] {
     return this.#events.newest;
   }
 
@@ -312,7 +312,7 @@ export class ClusterViewState {
         this.#partitionsWithNewMetrics.add(key);
         if ((partition.rate.perSecond('messages') ?? 0) > 0) continue;
         this.#activePartitions.delete(key);
-        partition.rate.rest();
+        partition.rate.trim();
       }
     }
   }
@@ -410,14 +410,14 @@ export class ClusterViewState {
     const { brokers, topics, partitions, groups } = this.#changes;
     const lists = {
       brokers: this.#brokerViews(brokers.changed),
-      removedBrokers: [...brokers.gone],
+      removedBrokers: [...brokers.removed],
       topics: known(this.#topics, topics.changed).map(buildTopicView),
-      removedTopics: [...topics.gone],
+      removedTopics: [...topics.removed],
       partitions: known(this.#partitions, partitions.changed).map((each) => buildPartitionView(each, this.#brokers)),
       figures: this.#takeMetrics(),
-      removedPartitions: [...partitions.gone],
+      removedPartitions: [...partitions.removed],
       groups: this.groupViews(groups.changed),
-      removedGroups: [...groups.gone],
+      removedGroups: [...groups.removed],
       events: this.#events.takePending(),
     };
     const isSame = Object.values(lists).every(({ length }) => length === 0);

@@ -4,7 +4,7 @@ import { CounterRates } from './counter-rates.ts';
 test('an idle counter has a rate of zero, and later growth is measured', () => {
   const rates = new CounterRates();
   for (let atMs = 0; atMs <= 3000; atMs += 100) rates.add(atMs, { messages: 7 });
-  rates.rest();
+  rates.trim();
   expect(rates.isKnown).toBe(true);
   expect(rates.perSecond('messages')).toBe(0);
   rates.add(3900, { messages: 57 });

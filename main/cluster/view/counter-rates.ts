@@ -24,7 +24,7 @@ export class CounterRates {
    * Discards all but the last two samples. Call this when the counters have stopped growing and sampling is about to
    * pause.
    */
-  rest(): void {
+  trim(): void {
     this.#samples.splice(0, this.#samples.length - 2);
   }
 
