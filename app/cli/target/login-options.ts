@@ -1,7 +1,7 @@
 // Converts `--bootstrap` and the login options that accompany it to the settings of a connection.
 
 import { readFileSync } from 'node:fs';
-import { certificatesToPem, privateKeyToPem } from '../../../main/cluster/external/given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from '../../../main/cluster/external/user-certificates.ts';
 import { passwordMechanisms, securityProtocols, usesSasl, usesTls } from '../../../main/contract/connection-views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';

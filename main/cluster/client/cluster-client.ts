@@ -15,7 +15,7 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
-import { SendTrackingBody } from './watched-body.ts';
+import { SendTrackingBody } from './send-tracking-body.ts';
 
 export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;

@@ -6,8 +6,8 @@ import type { Messages } from '../messages/messages.ts';
 
 export function copyHandlers(messages: Messages): Pick<EndpointHandlers, keyof CopyOutputs> {
   return {
-    'copy.read': async (input) => (await import('./read-portion.ts')).readRange(messages, input),
-    'copy.readSelected': async (input) => (await import('./read-portion.ts')).readSelected(messages, input),
+    'copy.read': async (input) => (await import('./read-chunk.ts')).readRange(messages, input),
+    'copy.readSelected': async (input) => (await import('./read-chunk.ts')).readSelected(messages, input),
     'copy.previewMask': async (input) => (await import('./mask-preview.ts')).previewMask(messages, input),
   };
 }

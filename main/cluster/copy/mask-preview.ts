@@ -12,7 +12,7 @@ import { ClusterError } from '../cluster-error.ts';
 import type { Messages } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createHmacHash } from './mask-secret.ts';
-import { createMasker, findRecords, maskRecord, type SourceRecord } from './read-portion.ts';
+import { createMasker, findRecords, maskRecord, type SourceRecord } from './read-chunk.ts';
 
 const sampledMax = 100;
 const shownMax = 10;

@@ -10,7 +10,7 @@ import { describeConfigsApi } from '../../wire/protocol/messages/describe-config
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { configResourceType } from '../admin/config-views.ts';
 import { formatHostAndPort } from './connection-settings.ts';
-import type { FailureExplanation } from './causes.ts';
+import type { FailureExplanation } from './failure-explanations.ts';
 
 type Broker = MetadataResponse['brokers'][number];
 

@@ -7,7 +7,7 @@ import {
   type SecurityProtocol,
 } from '../../contract/connection-views.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from './user-certificates.ts';
 import { expandHome } from '../../runtime/node/home-path.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { Clock } from '../../runtime/runtime.ts';

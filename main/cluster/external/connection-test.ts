@@ -30,7 +30,7 @@ import {
   explainLoginFailure,
   explainDnsFailure,
   type FailureExplanation,
-} from './causes.ts';
+} from './failure-explanations.ts';
 import { formatHostAndPort, type ConnectionSettings } from './connection-settings.ts';
 import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 

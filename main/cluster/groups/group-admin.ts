@@ -41,7 +41,7 @@ export class GroupAdmin {
     this.#undo = new OffsetUndo({
       client,
       clock,
-      store: store,
+      store,
       coordinator: this.#coordinator,
       membersOf: async (groupId) => (await this.#describe(groupId)).members.length,
     });

@@ -13,7 +13,7 @@ import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { applyArithmetic } from './filter-arithmetic.ts';
-import { parseTimeLiteral, type TimeZone } from './filter-moments.ts';
+import { parseTimeLiteral, type TimeZone } from './filter-dates.ts';
 import { DateLiteral, EpochMilliseconds, invalidTimeMessage } from './filter-time-values.ts';
 import { FilterError, type FilterToken, tokenizeFilter } from './filter-tokens.ts';
 import {

@@ -12,7 +12,7 @@ import {
   type TimePoint,
   parseTimePoint,
   timePointFromEpochMs,
-} from './filter-moments.ts';
+} from './filter-dates.ts';
 
 /** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
 export class DateLiteral {

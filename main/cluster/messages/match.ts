@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { compileFilter } from './filter-expression.ts';
-import type { TimeZone } from './filter-moments.ts';
+import type { TimeZone } from './filter-dates.ts';
 import type { SearchableRecord } from './record-scope.ts';
 
 export type MatchQuery = { readonly text: string; readonly expression: string; readonly timeZone?: TimeZone };

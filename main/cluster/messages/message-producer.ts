@@ -21,7 +21,7 @@ import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { topicIdAndSendOptions } from '../client/topic-address.ts';
-import { SendTrackingBody } from '../client/watched-body.ts';
+import { SendTrackingBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 

@@ -17,7 +17,7 @@ import { compileRecordMatcher } from './match.ts';
 import type { MessageReader, MessageReadOptions, RecordSelector } from './message-reader.ts';
 import { buildMessageView } from './message-view.ts';
 import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaTable } from './record-decoder.ts';
-import { RecordMatcher } from './record-judge.ts';
+import { RecordMatcher } from './record-matcher.ts';
 import { formatRecordLines } from './record-lines.ts';
 import { SchemaCache, type SchemaRegistryProvider } from './schema-cache.ts';
 import type { PartitionBatches, MatchVerdictsByPartition } from './verdicts.ts';

@@ -9,7 +9,7 @@ import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
 import { mergeSecuredAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
 import { rejectManagedSettings } from './managed-settings.ts';
-import { removeAbandonedClusters } from './leftovers.ts';
+import { removeAbandonedClusters } from './abandoned-clusters.ts';
 import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
 import { FreePortAllocator } from './free-ports.ts';

@@ -94,7 +94,7 @@ export class SupervisedBroker {
 
   /** Spawns the broker process with `configFile`. Call `serving()` to wait until the broker is ready. */
   start(configFile: string, cause: string | null): void {
-    const { topologyEntry: topologyEntry, clock, processes, script, logFile } = this.#options;
+    const { topologyEntry, clock, processes, script, logFile } = this.#options;
     this.#phase = null;
     this.#failure = null;
     this.#powerLost = null;
@@ -117,7 +117,7 @@ export class SupervisedBroker {
   /** Resolves when the broker is unfenced. Throws ClusterError if the process exits or the deadline passes. */
   async serving(deadlineMs: number): Promise<void> {
     const process = this.#process;
-    const { clock, topologyEntry: topologyEntry, logFile, startTimeoutMs } = this.#options;
+    const { clock, topologyEntry, logFile, startTimeoutMs } = this.#options;
     while (this.#phase !== 'running') {
       if (process?.isAlive !== true) {
         throw new ClusterError(
@@ -237,7 +237,7 @@ export class SupervisedBroker {
   }
 
   #onExit({ pid }: BrokerProcess, status: ExitStatus, wanted: boolean): void {
-    const { topologyEntry: topologyEntry, supervisor, logFile } = this.#options;
+    const { topologyEntry, supervisor, logFile } = this.#options;
     const brokerId = topologyEntry.id;
     this.#phase = null;
     supervisor.onBrokerExit();

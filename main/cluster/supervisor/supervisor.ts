@@ -356,7 +356,7 @@ export class Supervisor implements ClusterControl {
 
   /** Lists the brokers that have been started, each with its current or last process. */
   brokers(): { id: number; pid: number; state: ProcessState }[] {
-    return [...this.#brokers.values()].flatMap(({ topologyEntry: topologyEntry, process }) =>
+    return [...this.#brokers.values()].flatMap(({ topologyEntry, process }) =>
       process === null ? [] : [{ id: topologyEntry.id, pid: process.pid, state: process.state }],
     );
   }
@@ -385,7 +385,7 @@ export class Supervisor implements ClusterControl {
     const { runtime, processes, brokerScript, onBrokerEnd } = this.#options;
     const brokerId = topologyEntry.id;
     const broker = new SupervisedBroker({
-      topologyEntry: topologyEntry,
+      topologyEntry,
       clock: runtime.clock,
       processes,
       script: brokerScript,
@@ -420,7 +420,7 @@ export class Supervisor implements ClusterControl {
   #start(broker: SupervisedBroker, cause: string | null): void {
     const { directory, socketDirectory } = this.#options;
     const topology = this.#topology;
-    const { topologyEntry: topologyEntry } = broker;
+    const { topologyEntry } = broker;
     const config: BrokerProcessConfig = {
       properties: buildBrokerProperties(
         topology,
@@ -479,7 +479,7 @@ export class Supervisor implements ClusterControl {
     throw new ClusterError('UNKNOWN_BROKER', `there is no broker ${brokerId}`, `this cluster has ${ids}`);
   }
 
-  #publish({ topologyEntry: topologyEntry, metricsPort, status }: SupervisedBroker): void {
+  #publish({ topologyEntry, metricsPort, status }: SupervisedBroker): void {
     this.#updateClusterState();
     const { id, port, controllerPort, rack, isObserver: isAdded = false } = topologyEntry;
     const { host } = this.#topology;

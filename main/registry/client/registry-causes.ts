@@ -6,10 +6,10 @@ import type { HttpTlsCertificates } from '../../runtime/node/node-http.ts';
 import { selectProxy } from '../../runtime/node/proxy-settings.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
+import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/failure-explanations.ts';
 import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
 
-export type { FailureExplanation } from '../../cluster/external/causes.ts';
+export type { FailureExplanation } from '../../cluster/external/failure-explanations.ts';
 
 const timeoutMs = 4000;
 

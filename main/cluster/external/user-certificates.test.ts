@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeTextFile } from '../../serde/file-text.ts';
 import { createAuthority } from '../security/certificates.ts';
-import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from './user-certificates.ts';
 
 const fixture = (name: string): Uint8Array => readFileSync(new URL(`fixtures/${name}`, import.meta.url));
 const subject = (pem: string): string => new X509Certificate(pem).subject;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { noRegistrySchemaTable } from './record-decoder.ts';
-import { RecordMatcher } from './record-judge.ts';
+import { RecordMatcher } from './record-matcher.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
 const matchRequest = {
