@@ -68,7 +68,7 @@ test.each([
 });
 
 test.each([
-  ['value.amount >', 14, 'missing'],
+  ['value.amount >', 14, 'incomplete'],
   ['amount > 3', 0, 'unknown name amount'],
   ['key # "a"', 4, 'not a valid character'],
   ['key == "a', 7, 'no closing quote'],
