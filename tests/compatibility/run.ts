@@ -65,6 +65,8 @@ async function main(): Promise<number> {
     console.log(usage);
     return 0;
   }
+  if (values.versions && values.against !== undefined)
+    throw new Error('--versions cannot be combined with --against, because its proxy changes the ports in the output');
   const only = values.only === 'none' ? [] : (values.only?.split(',') ?? names);
   const unknown = only.filter((name) => !names.includes(name));
   if (unknown.length > 0) throw new Error(`no such client: ${unknown.join(', ')}\n${usage}`);

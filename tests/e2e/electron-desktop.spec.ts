@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { present } from '../../main/core/assert.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -149,7 +150,7 @@ test('shows a notification when a broker dies while the window is unfocused, and
   const { brokers } = JSON.parse(readFileSync(join(data, 'highwater/running.json'), 'utf8')) as {
     brokers: { pid: number }[];
   };
-  process.kill(brokers[0]?.pid ?? 0, 'SIGKILL');
+  process.kill(present(brokers[0], 'the first broker').pid, 'SIGKILL');
   await expect
     .poll(() => app.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}: ${body}`)))
     .toEqual(['Broker 1 died: Its process was terminated by SIGKILL.']);
@@ -179,7 +180,7 @@ test('shows a notification for one cluster while another cluster’s window is f
   const running = join(directory, 'highwater/running.json');
   const kill = (): void => {
     const { brokers } = JSON.parse(readFileSync(running, 'utf8')) as { brokers: { pid: number }[] };
-    process.kill(brokers[0]?.pid ?? 0, 'SIGKILL');
+    process.kill(present(brokers[0], 'the first broker').pid, 'SIGKILL');
   };
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);

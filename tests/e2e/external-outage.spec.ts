@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
+import { present } from '../../main/core/assert.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
@@ -61,12 +62,12 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await page.goBack();
 
   const pids = theirs.ready.brokers.map(({ pid }) => pid);
-  process.kill(pids[1] ?? 0, 'SIGSTOP');
+  process.kill(present(pids[1], 'the pid of broker 2'), 'SIGSTOP');
   await expect(head(2)).toContainText('Unreachable');
   await expect(head(2)).toContainText(/Last seen \d\d:\d\d:\d\d/);
   await expect(bar).toContainText('2 of 3 brokers up');
   await expect(bar).toContainText('Live');
-  process.kill(pids[1] ?? 0, 'SIGCONT');
+  process.kill(present(pids[1], 'the pid of broker 2'), 'SIGCONT');
   await expect(bar).toContainText('3 of 3 brokers up');
 
   for (const pid of pids) process.kill(pid, 'SIGKILL');

@@ -20,6 +20,7 @@ import type { Random } from '../../main/runtime/runtime.ts';
 import { readProcessCpuMs, FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
 import { mutateBytes } from './mutate.ts';
 
+/** The index of a codec is its id in the attributes of a batch. */
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 const outputBytesMax = 1024 * 1024;
 const takesMsMax = 2000;
@@ -69,9 +70,9 @@ function legacyMessages(random: Random, magic: number): Buffer {
   const plain = Array.from({ length: 1 + random.below(4) }, (_, index) =>
     one(Buffer.from('v'.repeat(random.below(50))), 0, index),
   );
-  const codec = random.below(4);
-  if (codec === 0) return Buffer.concat(plain);
-  return one(compress(pickRandom(random, ['gzip', 'snappy', 'lz4']), Buffer.concat(plain)), codec, plain.length - 1);
+  const codec = pickRandom(random, ['none', 'gzip', 'snappy', 'lz4'] as const);
+  if (codec === 'none') return Buffer.concat(plain);
+  return one(compress(codec, Buffer.concat(plain)), codecs.indexOf(codec), plain.length - 1);
 }
 
 function someBytes(random: Random): Buffer {
@@ -149,17 +150,27 @@ function appendAsLeader(bytes: Buffer, random: Random): void {
       timestampType: pickRandom(random, ['CreateTime', 'LogAppendTime']),
     });
     if (!result.ok || result.recordCount === 0) return;
-    let count = 0;
-    for (const batch of iterateBatches(result.records)) {
-      batch.ensureValid();
-      // Check only the base offset. Like Kafka, the leader keeps a client's offset deltas even if they are not
-      // consecutive.
-      if (batch.baseOffset !== settings.nextOffset) throw new FuzzFinding(`base offset ${batch.baseOffset}`);
-      count += [...readBatchRecords(batch)].length;
-    }
+    const count = countStoredRecords(result.records);
     if (count !== result.recordCount)
       throw new FuzzFinding(`${result.recordCount} records announced, ${count} are there`);
   });
+}
+
+/** Reads back the bytes that a leader accepted. Any error is a finding here, even one that `checkSafe` tolerates. */
+function countStoredRecords(stored: Buffer): number {
+  let count = 0;
+  try {
+    for (const batch of iterateBatches(stored)) {
+      batch.ensureValid();
+      // Check only the base offset. Like Kafka, the leader keeps a client's offset deltas even if they are not
+      // consecutive.
+      if (batch.baseOffset !== settings.nextOffset) throw new Error(`base offset ${batch.baseOffset}`);
+      count += [...readBatchRecords(batch)].length;
+    }
+  } catch (error) {
+    throw new FuzzFinding(`an accepted batch cannot be read back: ${String(error)}`, { cause: error });
+  }
+  return count;
 }
 
 const batches: FuzzTarget = {

@@ -15,6 +15,7 @@ import {
   TestCluster,
 } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { present } from '../../main/core/assert.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -188,7 +189,7 @@ test('status output larger than the pipe buffer is not truncated', async () => {
 
 test('reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
-  process.kill(cluster.ready.brokers[1]?.pid ?? 0, 'SIGKILL');
+  process.kill(present(cluster.ready.brokers[1], 'broker 2').pid, 'SIGKILL');
   await eventually('it is reported', () => cluster.output.includes('broker 2 exited unexpectedly on SIGKILL'));
   expect(cluster.output).toContain('highwater broker start 2');
 });

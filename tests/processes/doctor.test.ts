@@ -45,7 +45,7 @@ test('every SASL mechanism passes all stages, and the password is never printed'
   }
 });
 
-test('a wrong password fails at the SASL stage after a single attempt', async () => {
+test('a wrong password fails the SASL stage and no other', async () => {
   const { code, report } = await doctor(...login('wrong'));
   expect(code).toBe(1);
   expect(report.steps.at(-1)).toMatchObject({ stage: 'sasl', outcome: 'failed' });

@@ -4,13 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runProbeOnExistingCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
 import { createProgramPlan } from '../../main/rehearsal/program/program-plan.ts';
-import { runHighwaterCli } from '../support/cluster.ts';
+import { createTemporaryDirectory, runHighwaterCli } from '../support/cluster.ts';
 
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));
 
@@ -94,7 +94,8 @@ test('reports why a program could not be started', async () => {
 
 test('an aborted probe leaves no fault on the running cluster', async () => {
   const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
-  const dataDir = mkdtempSync(join(tmpdir(), 'highwater-test-'));
+  const { path: dataDir, remove } = createTemporaryDirectory();
+  onTestFinished(remove);
   const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokerScript });
   await engine.start();
   let run: ProbeRun | null = null;

@@ -2,7 +2,7 @@
 // clean up, create the requested topics, and report a failed start as JSON.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
@@ -68,6 +68,7 @@ test('starting a cluster removes the directory of a killed ephemeral cluster, bu
   await killed.end('SIGKILL');
   expect(existsSync(killed.ready.dataDir)).toBe(true);
   const foreign = mkdtempSync(join(tmpdir(), 'highwater-'));
+  cleanUps.push(() => rmSync(foreign, { recursive: true, force: true }));
   const running = await TestCluster.up('--ephemeral', '--brokers', '1');
   cleanUps.push(() => running.down());
   expect(existsSync(killed.ready.dataDir)).toBe(false);

@@ -91,8 +91,8 @@ function writeStub(directory: string): string {
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
   // The stub's fuses start at the opposite of their desired values, so that the test notices if packaging leaves them
-  // unchanged. The exception is enableCookieEncryption, which starts enabled.
-  const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
+  // unchanged.
+  const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('001100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseSentinel}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);
   return directory;

@@ -79,7 +79,10 @@ export async function startHighwater(
     brokerPids: () => new Map(pids),
     pids: () => [supervisorPid, ...pids.values()],
     kill: async (id) => {
-      await killAndWait(pids.get(id) ?? 0);
+      const pid = pids.get(id);
+      // Never signal pid 0, which means the caller's whole process group.
+      if (pid === undefined || pid === 0) throw new Error(`cannot kill broker ${id}: it is not running`);
+      await killAndWait(pid);
       pids.delete(id);
     },
     start: async (id) => {

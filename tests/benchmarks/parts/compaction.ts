@@ -11,7 +11,7 @@ import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts'
 
 const shrunk: BenchmarkMetric = {
   key: 'compaction-time',
-  title: '96 MB written and compacted',
+  title: '87 MB written and compacted',
   unit: 's',
   better: 'less',
 };

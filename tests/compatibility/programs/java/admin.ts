@@ -28,7 +28,7 @@ const expected: Readonly<Record<string, RegExp>> = {
   "incrementalAlterConfigs of a broker's logger": /root ERROR/,
   "incrementalAlterConfigs, the root logger's level removed": /error InvalidRequestException/,
   'describeConfigs of a missing topic': /error UnknownTopicOrPartitionException/,
-  listOffsets: /LatestSpec 10 at [\s\S]*MaxTimestampSpec 9 at 18|MaxTimestampSpec 9 at 18[\s\S]*/,
+  listOffsets: /^(?=[\s\S]*LatestSpec 10 at )[\s\S]*MaxTimestampSpec 9 at 18/,
   'listOffsets of a missing partition': /error (?:TimeoutException|UnknownTopicOrPartitionException)/,
   deleteRecords: /^3$/,
   'deleteRecords, too far': /error OffsetOutOfRangeException/,

@@ -66,7 +66,8 @@ async function copyUnderKills(
     const { out } = await each.ended();
     expectThat(out.endsWith('closed\n'), 'to close', out);
   }
-  const missing = Array.from({ length: fed }, (_, n) => `key-${n}`).filter((key) => !new Set(copied).has(key));
+  const copiedKeys = new Set(copied);
+  const missing = Array.from({ length: fed }, (_, n) => `key-${n}`).filter((key) => !copiedKeys.has(key));
   expectThat(copied.length === fed && missing.length === 0, `${fed} records, each once`, `${copied.length} records`);
   return `${fed} records copied once each`;
 }
