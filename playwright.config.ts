@@ -4,14 +4,13 @@
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
-import { buildChromiumArguments, findChromiumPath } from './tests/support/chromium.ts';
+import { chromiumLaunchOptions } from './tests/support/chromium.ts';
 
 // Compile the app's modules with the same hooks as Vitest, to reuse their cached output. Playwright's own compiler
 // would need half a minute of CPU time.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
 register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
 
-const executablePath = findChromiumPath();
 /** These specs use a fixture and start no brokers, so they can run in parallel. */
 const fixtureSpecs = [
   'renderer.spec.ts',
@@ -52,7 +51,7 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     // Disable animations, which are expensive without a GPU. A test of an animation enables them again.
     contextOptions: { reducedMotion: 'reduce' },
-    launchOptions: { args: buildChromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
+    launchOptions: chromiumLaunchOptions(),
     // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.
     trace: process.env['PWTRACE'] === undefined ? 'off' : 'retain-on-failure',
     screenshot: 'only-on-failure',

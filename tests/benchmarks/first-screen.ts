@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium, type Browser, type Locator, type Page } from '@playwright/test';
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { selectLauncherForProject } from '../support/electron-double/launch.ts';
 import { writeReportResults } from '../support/reports.ts';
@@ -77,11 +77,7 @@ async function measure(title: string, start: (home: string) => Promise<Times>): 
 }
 
 const rows = [`| median and range of ${rounds} starts | page shown, ms | three brokers ready, ms |`, '| - | -: | -: |'];
-const executablePath = findChromiumPath();
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
+const browser = await chromium.launch(chromiumLaunchOptions());
 rows.push(
   await measure('`highwater app` in Chromium', (home) => startInBrowser(browser, home)).finally(() => browser.close()),
 );

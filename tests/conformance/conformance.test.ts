@@ -1,32 +1,19 @@
 // Runs the test vectors for the wire protocol and for partitioning as unit tests. The record and log vectors have tests
 // in their own folders.
 
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { partitioningSuite } from './partitioning/suite.ts';
-import { parseJson, type ConformanceSuite } from './suite.ts';
+import { runSuite, parseJson } from './suite.ts';
 import { wireSuite } from './wire/suite.ts';
 
-const vectors = fileURLToPath(new URL('./vectors', import.meta.url));
-
-function outcome(suite: ConformanceSuite): { passed: number; failures: string[] } {
-  let passed = 0;
-  const failures: string[] = [];
-  suite.run(vectors, (ok, name, detail) => {
-    if (ok) passed++;
-    else failures.push(`${name}: ${detail ?? ''}`);
-  });
-  return { passed, failures };
-}
-
 test('every message body, stored record and frame written by Kafka round-trips to the same bytes', () => {
-  const { passed, failures } = outcome(wireSuite);
+  const { passed, failures } = runSuite(wireSuite);
   expect(failures).toEqual([]);
   expect(passed).toBe(7230);
 });
 
 test('hashes, checksums, varints, uuids and primitive types match Kafka’s', () => {
-  const { passed, failures } = outcome(partitioningSuite);
+  const { passed, failures } = runSuite(partitioningSuite);
   expect(failures).toEqual([]);
   expect(passed).toBeGreaterThan(600);
 });

@@ -2,6 +2,8 @@
 // vector directory and reports whether each case passed.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
 export type CaseReporter = (ok: boolean, name: string, detail?: string) => void;
@@ -11,6 +13,39 @@ export type ConformanceSuite = { readonly name: string; run(directory: string, r
 /** A JSON value in which integers beyond ±(2^53−1) are bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
 export type JsonObject = { readonly [name: string]: Json };
+
+/** Runs a suite on the test vectors in this repository. */
+export function runSuite(suite: ConformanceSuite): { passed: number; failures: string[] } {
+  let passed = 0;
+  const failures: string[] = [];
+  suite.run(fileURLToPath(new URL('./vectors', import.meta.url)), (ok, name, detail) => {
+    if (ok) passed++;
+    else failures.push(`${name}: ${detail ?? ''}`);
+  });
+  return { passed, failures };
+}
+
+/** Creates a suite with one case per line of a file in `records/`. `check` returns the problem, or null if none. */
+export function createRecordsSuite(
+  name: string,
+  file: string,
+  check: (line: JsonObject) => string | null,
+): ConformanceSuite {
+  return {
+    name,
+    run(directory: string, report: CaseReporter) {
+      for (const line of readGzippedJsonLines(join(directory, 'records', file))) {
+        let problem: string | null;
+        try {
+          problem = check(line);
+        } catch (error) {
+          problem = error instanceof Error ? (error.stack ?? error.message) : String(error);
+        }
+        report(problem === null, `records/${file} ${line['case'] as string}`, problem ?? undefined);
+      }
+    },
+  };
+}
 
 const bigMark = '\u0000big:';
 

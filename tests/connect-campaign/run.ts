@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { ConnectorsPage } from '../e2e/pages/connectors-page.ts';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { ConnectWorker, prepareConnectClassPath } from './connect-worker.ts';
 import { connectCampaignSteps, type ConnectCampaignContext } from './steps.ts';
@@ -46,8 +46,7 @@ try {
   cleanUps.push(() => Promise.all(workers.map((worker) => worker.kill())));
   await workers[0].start();
 
-  const executablePath = findChromiumPath();
-  const browser = await chromium.launch({ args: buildChromiumArguments(), ...(executablePath && { executablePath }) });
+  const browser = await chromium.launch(chromiumLaunchOptions());
   cleanUps.push(() => browser.close());
   const page = await (await browser.newContext()).newPage();
   page.setDefaultTimeout(60_000);

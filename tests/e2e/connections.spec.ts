@@ -1,12 +1,11 @@
 // Tests connecting to an external cluster through the UI, and the safeguards for production clusters. A second
 // `highwater up`, which requires TLS and SASL, serves as the external cluster.
 
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
-import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
+import { TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
@@ -22,15 +21,9 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
     await cluster.down();
   },
   url: async ({}, use) => {
-    const options = ['app', '--no-open', '--no-cluster', '--ephemeral', '--cluster-port', '0'];
-    const app = spawn(process.execPath, [cliPath, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let output = '';
-    app.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    await eventually('the app is ready', () => /at http/.test(output));
-    await use(/at (http[^#\s]+)/.exec(output)?.[1] ?? '');
-    const ended = new Promise((resolve) => app.on('exit', resolve));
-    app.kill('SIGTERM');
-    await ended;
+    const app = await TestCluster.app('--no-cluster');
+    await use(app.uiUrl);
+    await app.down();
   },
 });
 

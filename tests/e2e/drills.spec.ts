@@ -1,27 +1,17 @@
 // Runs drills (scripted failure scenarios) through the UI on real brokers. The tests predict an outcome, watch the run,
 // replay it, compare two runs and download a report. They also check accessibility with axe.
 
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { cliPath, eventually } from '../support/cluster.ts';
+import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
-type App = { readonly url: string; readonly bootstrap: string };
-
-const test = base.extend<{ app: App }>({
+const test = base.extend<{ app: TestCluster }>({
   app: async ({}, use) => {
-    const options = ['app', '--no-open', '--ephemeral', '--cluster-port', '0', '--no-demo'];
-    const child = spawn(process.execPath, [cliPath, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let output = '';
-    child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    await eventually('the app is ready', () => /bootstrap\s+\S+/.test(output) && /UI\s+http/.test(output));
-    const found = (pattern: RegExp) => pattern.exec(output)?.[1] ?? '';
-    await use({ url: found(/UI\s+(http\S+)/), bootstrap: found(/bootstrap\s+(\S+)/) });
-    const ended = new Promise((resolve) => child.on('exit', resolve));
-    child.kill('SIGTERM');
-    await ended;
+    const app = await TestCluster.app('--no-demo');
+    await use(app);
+    await app.down();
   },
 });
 
@@ -33,7 +23,7 @@ async function run(page: Page, title: string, answers: readonly string[] = []): 
 }
 
 test('runs, replays, compares and stops drills, and downloads a report', async ({ app, page }) => {
-  await page.goto(app.url);
+  await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
   await expectAccessible(page, 'library');
@@ -118,7 +108,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const [acknowledged, , lost] = (await quick.allTextContents())
     .slice(1)
     .map((cell) => Number(cell.replace(/\D/g, '')));
-  const records = await readAllRecords(createKafkaJsClient(app.bootstrap), 'drill-payments');
+  const records = await readAllRecords(createKafkaJsClient(app.ready.bootstrap), 'drill-payments');
   const names = records
     .map(({ value }) => value.slice(0, value.indexOf(';')))
     .filter((name) => name.startsWith('quick'));
@@ -156,7 +146,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   app,
   page,
 }) => {
-  await page.goto(app.url);
+  await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByRole('button', { name: 'Edit the file' }).click();
   const editor = page.getByRole('textbox', { name: 'Drill file' });
@@ -192,7 +182,7 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   app,
   page,
 }) => {
-  await page.goto(app.url);
+  await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await run(page, 'A zombie process resumes');
   await expect(page.getByTestId('verdict')).toContainText('Passed', { timeout: 90_000 });

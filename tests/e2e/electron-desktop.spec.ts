@@ -2,14 +2,14 @@
 // errors. A test cannot inspect native trays and dialogs, so these tests run only on a mock of Electron. See
 // tests/support/electron-double/host.ts for the mock's limits.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
-import { present } from '../../main/core/assert.ts';
+import { readFirstBrokerPid, requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -147,10 +147,7 @@ test('shows a notification when a broker dies while the window is unfocused, and
     double.notifications.splice(0);
     BrowserWindow.getAllWindows()[0]?.blur();
   });
-  const { brokers } = JSON.parse(readFileSync(join(data, 'highwater/running.json'), 'utf8')) as {
-    brokers: { pid: number }[];
-  };
-  process.kill(present(brokers[0], 'the first broker').pid, 'SIGKILL');
+  process.kill(readFirstBrokerPid(data), 'SIGKILL');
   await expect
     .poll(() => app.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}: ${body}`)))
     .toEqual(['Broker 1 died: Its process was terminated by SIGKILL.']);
@@ -160,35 +157,22 @@ test('shows a notification when a broker dies while the window is unfocused, and
 
 test('shows a notification for one cluster while another cluster’s window is focused', async () => {
   const notificationTitles = () => app.evaluate(({ double }) => double.notifications.map(({ title }) => title));
-  const request = (name: string, input: object = {}) =>
-    page.evaluate(
-      ([called, given]) => {
-        const bridge = (
-          globalThis as unknown as { highwater: { request(name: string, input: unknown): Promise<unknown> } }
-        ).highwater;
-        return bridge.request(called, given);
-      },
-      [name, input] as const,
-    );
   const other = async () => {
     type List = { workspaces: { id: string; dataDir: string; state: string }[] };
-    return ((await request('workspaces.list')) as List).workspaces.find(({ id }) => id === 'orders-dev');
+    return ((await requestThroughBridge(page, 'workspaces.list')) as List).workspaces.find(
+      ({ id }) => id === 'orders-dev',
+    );
   };
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };
-  await request('workspaces.create', { name: 'Orders dev', settings });
+  await requestThroughBridge(page, 'workspaces.create', { name: 'Orders dev', settings });
   const directory = (await other())?.dataDir ?? '';
-  const running = join(directory, 'highwater/running.json');
-  const kill = (): void => {
-    const { brokers } = JSON.parse(readFileSync(running, 'utf8')) as { brokers: { pid: number }[] };
-    process.kill(present(brokers[0], 'the first broker').pid, 'SIGKILL');
-  };
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);
     return BrowserWindow.getAllWindows()[0]?.focus() ?? null;
   });
-  await request('workspaces.start', { id: 'orders-dev' });
+  await requestThroughBridge(page, 'workspaces.start', { id: 'orders-dev' });
   await eventually('the other cluster runs', async () => (await other())?.state === 'running');
-  kill();
+  process.kill(readFirstBrokerPid(directory), 'SIGKILL');
   await expect.poll(notificationTitles).toEqual(['Orders dev: Broker 1 died']);
   await app.evaluate(({ double }) => double.notifications[0]?.emit('click') ?? null);
   await expect

@@ -2,13 +2,13 @@
 // executable of an installed app. Otherwise this spec packages the app for Linux first.
 
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { chromium, expect, test } from '@playwright/test';
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { electronArguments } from '../support/electron-double/launch.ts';
 import { packageAppWithElectron } from '../support/packaged-app.ts';
+import { readBrokerPids } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 test('the packaged app shows its cluster, kills and restarts a broker, and shuts down cleanly', async () => {
@@ -46,14 +46,12 @@ test('the packaged app shows its cluster, kills and restarts a broker, and shuts
     await cluster.brokerAction(2, 'Start');
     await expect(cluster.brokerOnStage(2)).not.toContainText('Killed');
     await browser.close();
-    const { brokers } = JSON.parse(readFileSync(join(temporary.path, 'data/highwater/running.json'), 'utf8')) as {
-      brokers: { pid: number }[];
-    };
+    const pids = readBrokerPids(join(temporary.path, 'data'));
     child.kill('SIGTERM');
     // On Windows, SIGTERM terminates the app at once, so there is no exit code. On every platform the brokers must exit
     // with the app.
     expect(await exited).toBe(process.platform === 'win32' ? null : 0);
-    await expect.poll(() => brokers.filter(({ pid }) => isAlive(pid))).toEqual([]);
+    await expect.poll(() => pids.filter((pid) => isAlive(pid))).toEqual([]);
   } finally {
     child.kill('SIGKILL');
     await exited;

@@ -3,9 +3,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -38,16 +39,6 @@ async function startFromLauncher(name: string, profile: string) {
   return { app: started, page: await started.window(), home };
 }
 
-function request(page: Page, endpoint: string, input: object): Promise<unknown> {
-  return page.evaluate(
-    ([name, given]) => {
-      type Scope = { highwater: { request(name: string, input: object): Promise<unknown> } };
-      return (globalThis as unknown as Scope).highwater.request(name, given);
-    },
-    [endpoint, input] as const,
-  );
-}
-
 test('the window opens before the login shell has finished, and a user’s program still gets that shell’s PATH and variables', async () => {
   const { page, home } = await startFromLauncher(
     'launcher',
@@ -65,9 +56,9 @@ test('the window opens before the login shell has finished, and a user’s progr
     partitions: 1,
     forMs: 60_000,
   };
-  const started = request(page, 'probe.start', probe);
+  const started = requestThroughBridge(page, 'probe.start', probe);
   // Requests are received in order, so once this one is answered, `probe.start` has arrived too.
-  await request(page, 'workspaces.list', {});
+  await requestThroughBridge(page, 'workspaces.list', {});
   writeFileSync(join(home, 'proceed'), '');
   await started;
   await expect.poll(() => existsSync(token) && readFileSync(token, 'utf8')).toBe('secret\n');
@@ -77,7 +68,7 @@ test('reports a failing login shell once, and still serves requests', async () =
   const { app: shell, page } = await startFromLauncher('broken-shell', 'exit 3');
   await expect(new ClusterPage(page).header()).toContainText('Ready');
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };
-  for (const name of ['One', 'Two']) await request(page, 'workspaces.create', { name, settings });
+  for (const name of ['One', 'Two']) await requestThroughBridge(page, 'workspaces.create', { name, settings });
   expect(await shell.evaluate(({ double }) => double.questions.map(({ box }) => box))).toMatchObject([
     { message: 'Highwater could not read your shell environment', detail: expect.stringContaining('code 3') },
   ]);

@@ -6,6 +6,7 @@ import { expect, test } from '@playwright/test';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble } from '../support/electron-double/launch.ts';
 import { packageAppWithStubElectron } from '../support/packaged-app.ts';
+import { requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 test.setTimeout(180_000);
@@ -62,10 +63,7 @@ test('the packaged app contains only the required files, and starts a cluster @e
     try {
       const page = await app.window();
       await expect(new ClusterPage(page).header()).toContainText('Ready');
-      const drills = await page.evaluate(() => {
-        type Scope = { highwater: { request(name: string, input: object): Promise<unknown[]> } };
-        return (globalThis as unknown as Scope).highwater.request('drill.list', {});
-      });
+      const drills = (await requestThroughBridge(page, 'drill.list')) as unknown[];
       expect(drills.length).toBeGreaterThan(0);
       // The packaged app must register the highwater:// URL scheme. Only packaged apps do, so that a development build
       // cannot take the scheme away from an installed app.

@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { readFirstBrokerPid } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -38,13 +39,6 @@ function expectCleanShutdown(data: string, pid: number): void {
   expect(isAlive(pid)).toBe(false);
 }
 
-function brokerPid(data: string): number {
-  const running = JSON.parse(readFileSync(join(data, 'highwater/running.json'), 'utf8')) as {
-    brokers: { pid: number }[];
-  };
-  return running.brokers[0]?.pid ?? 0;
-}
-
 test('on macOS, launching with a drill file opens the editor, and launching with another file opens a window and an error box', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
@@ -62,7 +56,7 @@ test('a system shutdown is delayed until the brokers have stopped cleanly', asyn
   const data = join(temporary.path, 'shutdown');
   const { app: shell, page } = await start('shutdown-user', [`--data=${data}`]);
   await expect(new ClusterPage(page).header()).toContainText('Ready');
-  const pid = brokerPid(data);
+  const pid = readFirstBrokerPid(data);
   const isHeldUp = await shell.evaluate(({ powerMonitor }) => {
     const event = { isPrevented: false, preventDefault: () => (event.isPrevented = true) };
     powerMonitor.emit('shutdown', event);
@@ -79,7 +73,7 @@ test('on Windows, data is stored outside the roaming profile, and logging out qu
   const { app: shell, page, userData } = await start('Roaming', ['--as=win32'], { LOCALAPPDATA: local });
   await expect(new ClusterPage(page).header()).toContainText('Ready');
   const data = join(local, 'Highwater/clusters/default');
-  const pid = brokerPid(data);
+  const pid = readFirstBrokerPid(data);
   expect(existsSync(join(userData, 'clusters'))).toBe(false);
   const told = await shell.evaluate(({ app: electron }) => ({
     userModelId: (electron as unknown as { userModelId: string }).userModelId,

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -62,15 +63,7 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
   const close = (id: number) =>
     app.evaluate(({ BrowserWindow }, which) => BrowserWindow.fromId(which)?.close() ?? null, id);
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };
-  await page.evaluate(
-    (input) => {
-      const bridge = (
-        globalThis as unknown as { highwater: { request(name: string, input: unknown): Promise<unknown> } }
-      ).highwater;
-      return bridge.request('workspaces.create', input);
-    },
-    { name: 'Orders dev', settings },
-  );
+  await requestThroughBridge(page, 'workspaces.create', { name: 'Orders dev', settings });
   await menuClick('go-cluster');
   await link('highwater://cluster/orders-dev/topics');
   await expect.poll(places).toEqual(['#/cluster', '#/@orders-dev/topics']);

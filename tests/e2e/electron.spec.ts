@@ -2,13 +2,14 @@
 // `electron-double` runs this spec on a mock of Electron (see tests/support/electron-double/host.ts). The project
 // `electron` runs it on real Electron, if that is installed.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { readBrokerPids } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = createTemporaryDirectory();
@@ -40,13 +41,6 @@ test.afterAll(async () => {
   otherOrigin.close();
   temporary.remove();
 });
-
-function brokerPids(): number[] {
-  const running = JSON.parse(readFileSync(join(data, 'highwater/running.json'), 'utf8')) as {
-    brokers: { pid: number }[];
-  };
-  return running.brokers.map((broker) => broker.pid);
-}
 
 /** Makes every later message box respond as if the user had clicked the button with this index. */
 async function stubMessageBoxResponse(response: number): Promise<void> {
@@ -187,7 +181,7 @@ test('IPC responds only to the main frame of the app’s own page', async () => 
 test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {
   const windows = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length);
   const quit = () => app.evaluate(({ app: electronApp }) => setImmediate(() => electronApp.quit()) && null);
-  const pids = brokerPids();
+  const pids = readBrokerPids(data);
   expect(pids).toHaveLength(3);
 
   await stubMessageBoxResponse(2);

@@ -1,9 +1,8 @@
 // Tests how the UI shows an outage of an external cluster: first one frozen broker, then all brokers killed. It also
 // checks that the Create topic dialog is disabled on a read-only connection.
 
-import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
-import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
+import { TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { present } from '../../main/core/assert.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
@@ -17,15 +16,9 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
     await cluster.down();
   },
   url: async ({}, use) => {
-    const options = ['app', '--no-open', '--no-cluster', '--ephemeral', '--cluster-port', '0'];
-    const app = spawn(process.execPath, [cliPath, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let output = '';
-    app.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    await eventually('the app is ready', () => /at http/.test(output));
-    await use(/at (http[^#\s]+)/.exec(output)?.[1] ?? '');
-    const ended = new Promise((resolve) => app.on('exit', resolve));
-    app.kill('SIGTERM');
-    await ended;
+    const app = await TestCluster.app('--no-cluster');
+    await use(app.uiUrl);
+    await app.down();
   },
 });
 

@@ -1,30 +1,18 @@
 // Kills a partition leader through the UI on real brokers. The UI must show the election, the ISR change and the
 // recovery without a reload. Its data is cross-checked with kafkajs, an independent client.
 
-import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
-import { cliPath, eventually, isAlive } from '../support/cluster.ts';
+import { TestCluster, eventually, isAlive } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-type App = { readonly url: string; readonly bootstrap: string };
-
 /** Both tests share one app. The first test leaves all brokers running. */
-const test = base.extend<object, { app: App }>({
+const test = base.extend<object, { app: TestCluster }>({
   app: [
     async ({}, use) => {
-      const options = ['app', '--no-open', '--ephemeral', '--cluster-port', '0'];
-      const app = spawn(process.execPath, [cliPath, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
-      let output = '';
-      app.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-      await eventually('the app is ready', () => /bootstrap\s+\S+/.test(output) && /UI\s+http/.test(output));
-      await use({
-        url: /UI\s+(http\S+)/.exec(output)?.[1] ?? '',
-        bootstrap: /bootstrap\s+(\S+)/.exec(output)?.[1] ?? '',
-      });
-      const ended = new Promise((resolve) => app.on('exit', resolve));
-      app.kill('SIGTERM');
-      await ended;
+      const app = await TestCluster.app();
+      await use(app);
+      await app.down();
     },
     { scope: 'worker', timeout: 90_000 },
   ],
@@ -37,7 +25,7 @@ test('the UI shows a new leader and a smaller ISR after the leader is killed, an
   page,
 }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open(app.url);
+  await cluster.open(app.uiUrl);
   await expect(cluster.header()).toContainText('Ready');
   const row = cluster.partition('orders', 0);
   await expect(cluster.leader(row)).toHaveCount(1);
@@ -59,7 +47,7 @@ test('the UI shows a new leader and a smaller ISR after the leader is killed, an
 
   // kafkajs must see the same leader.
   const shown = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
-  const admin = createKafkaJsClient(app.bootstrap).admin();
+  const admin = createKafkaJsClient(app.ready.bootstrap).admin();
   await admin.connect();
   const told = async () => {
     const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
@@ -79,14 +67,14 @@ test('a topic created in the UI is visible to clients, and a duplicate name show
   page,
 }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open(app.url);
+  await cluster.open(app.uiUrl);
   await page.getByRole('button', { name: 'Create topic' }).click();
   const dialog = cluster.dialog();
   await dialog.getByLabel('Name', { exact: true }).fill('from-the-page');
   await dialog.getByRole('button', { name: 'Create topic' }).click();
   await expect(cluster.partition('from-the-page', 0)).toBeVisible();
   await expect(dialog).toBeHidden();
-  const admin = createKafkaJsClient(app.bootstrap).admin();
+  const admin = createKafkaJsClient(app.ready.bootstrap).admin();
   await admin.connect();
   // Poll, because kafkajs may ask a broker that has not learned of the new topic yet.
   await expect.poll(() => admin.listTopics()).toContain('from-the-page');

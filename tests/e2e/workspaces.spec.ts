@@ -1,25 +1,18 @@
 // Tests managing local clusters through the UI on real brokers: creating, starting, stopping, duplicating, resetting,
 // deleting, importing and exporting. One cluster's data must never be shown for another.
 
-import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
-import { cliPath, eventually } from '../support/cluster.ts';
+import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ url: string }>({
   url: async ({}, use) => {
-    const options = ['app', '--no-open', '--no-demo', '--ephemeral', '--cluster-port', '0', '--brokers', '1'];
-    const app = spawn(process.execPath, [cliPath, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let output = '';
-    app.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    await eventually('the app is ready', () => /UI\s+http/.test(output));
-    await use(/UI\s+(http\S+)/.exec(output)?.[1] ?? '');
-    const ended = new Promise((resolve) => app.on('exit', resolve));
-    app.kill('SIGTERM');
-    await ended;
+    const app = await TestCluster.app('--no-demo', '--brokers', '1');
+    await use(app.uiUrl);
+    await app.down();
   },
 });
 

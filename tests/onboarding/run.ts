@@ -7,7 +7,7 @@
 
 import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { writeReportResults } from '../support/reports.ts';
 
@@ -42,11 +42,7 @@ const app = spawn('npm', ['start', '--', '--no-open', '--ephemeral', '--cluster-
 });
 let output = '';
 app.stdout.on('data', (part: Buffer) => (output += part.toString()));
-const executablePath = findChromiumPath();
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
+const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await eventually('the address is printed', () => /Highwater is at http\S+/.test(output), 60_000);
   reached('`npm start` has built and prints the address');

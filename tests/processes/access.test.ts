@@ -9,21 +9,20 @@ import { defaultPrincipalData } from '../../main/wire/protocol/messages/embedded
 import { envelopeApi } from '../../main/wire/protocol/messages/envelope.ts';
 import { encodeRequest, readResponseHeader } from '../../main/wire/protocol/headers.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
-import { eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { authorizerConfig, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 // These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
-const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const createVersion = 7;
 
 let cluster: TestCluster;
 let kafka: Kafka;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--config', authorizer);
+  cluster = await TestCluster.up('--ephemeral', '--config', authorizerConfig);
   kafka = createKafkaJsClient(cluster.ready.bootstrap);
 });
 
@@ -113,7 +112,7 @@ test('the cluster refuses to start if super.users omits the principal of its own
     '--port',
     '0',
     '--config',
-    authorizer,
+    authorizerConfig,
     '--config',
     'super.users=User:admin',
   );
@@ -125,7 +124,7 @@ test('authenticated users can do exactly what their ACLs allow', async () => {
   const secured = await TestCluster.up(
     '--ephemeral',
     '--config',
-    authorizer,
+    authorizerConfig,
     '--sasl',
     '--user',
     'alice:a',

@@ -10,7 +10,7 @@ import type { ExternalSettings } from '../../main/contract/connection-views.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { authorizerConfig, eventually, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const password = 'pa,ss=w"ord';
@@ -198,10 +198,9 @@ test('a wrong password fails with LOGIN_REFUSED', async () => {
 });
 
 test('data that the user is not authorized to see is reported as unavailable, with the reason', async () => {
-  const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
   const strict = await TestCluster.up(
     ...['--ephemeral', '--brokers', '1', '--user', 'eve:secret'],
-    ...['--config', authorizer, '--config', 'super.users=User:ANONYMOUS'],
+    ...['--config', authorizerConfig, '--config', 'super.users=User:ANONYMOUS'],
   );
   const bootstrap = strict.ready.securedBootstrap ?? '';
   const reading = await open({ bootstrap, protocol: 'SASL_PLAINTEXT', user: 'eve' }, 'secret');

@@ -1,20 +1,17 @@
 // Tests the demo workload on real brokers. It must not write to a user's topic, and it must recover from faults.
 
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { Engine, type EngineOptions } from '../../main/host/engine.ts';
 import { chooseDemoNames } from '../../main/rehearsal/clients/demo-names.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, createTemporaryDirectory } from '../support/cluster.ts';
+import { brokerScript, eventually, createTemporaryDirectory } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
-
-const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
 async function start(options: Partial<EngineOptions> = {}): Promise<Engine> {
   const directory = createTemporaryDirectory();

@@ -3,7 +3,6 @@
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import { generateRebalanceLabDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
@@ -15,7 +14,14 @@ import { fetchProducerQuota, setQuota } from '../../main/rehearsal/drills/drill-
 import { removeEarlierTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, runHighwaterCli, isAlive, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import {
+  brokerScript,
+  eventually,
+  runHighwaterCli,
+  isAlive,
+  createTemporaryDirectory,
+  TestCluster,
+} from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
@@ -30,8 +36,6 @@ function directory(): string {
   cleanUps.push(temporary.remove);
   return temporary.path;
 }
-
-const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
 test('acks=1 loses records and acks=all does not, as an independent count confirms', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });

@@ -2,12 +2,10 @@
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Engine } from '../../main/host/engine.ts';
-import { eventually } from '../support/cluster.ts';
-
-const brokerScript = resolve('dist/broker/process.js');
+import { brokerScript, eventually } from '../support/cluster.ts';
 
 test('a cluster restart restores the preferred leaders and keeps a schema registry that was enabled at run time', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'highwater-restart-'));

@@ -10,7 +10,7 @@ import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { fetchRunningClusterView } from '../../app/cli/running.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import { Engine } from '../../main/host/engine.ts';
-import { cliPath, eventually, runHighwaterCli, createTemporaryDirectory } from '../support/cluster.ts';
+import { brokerScript, cliPath, eventually, runHighwaterCli, createTemporaryDirectory } from '../support/cluster.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -18,7 +18,6 @@ afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
 
-const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 const incidentFile = (name: string) =>
   readFileSync(
     fileURLToPath(new URL(`../../main/rehearsal/drills/catalog/incident-${name}.yaml`, import.meta.url)),

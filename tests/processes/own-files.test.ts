@@ -4,14 +4,19 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Engine } from '../../main/host/engine.ts';
-import { cliPath, runHighwaterCli, isAlive, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import {
+  brokerScript,
+  cliPath,
+  runHighwaterCli,
+  isAlive,
+  createTemporaryDirectory,
+  TestCluster,
+} from '../support/cluster.ts';
 
 let project: ReturnType<typeof createTemporaryDirectory>;
 const one = ['--brokers', '1'];
-const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
 beforeEach(() => {
   project = createTemporaryDirectory();

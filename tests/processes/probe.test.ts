@@ -10,7 +10,7 @@ import { Engine } from '../../main/host/engine.ts';
 import { runProbeOnExistingCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
 import { createProgramPlan } from '../../main/rehearsal/program/program-plan.ts';
-import { createTemporaryDirectory, runHighwaterCli } from '../support/cluster.ts';
+import { brokerScript, createTemporaryDirectory, runHighwaterCli } from '../support/cluster.ts';
 
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));
 
@@ -93,7 +93,6 @@ test('reports why a program could not be started', async () => {
 });
 
 test('an aborted probe leaves no fault on the running cluster', async () => {
-  const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
   const { path: dataDir, remove } = createTemporaryDirectory();
   onTestFinished(remove);
   const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokerScript });

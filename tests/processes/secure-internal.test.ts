@@ -6,10 +6,15 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { describe, expect, test } from 'vitest';
 import { createAuthority, issueCertificate } from '../../main/cluster/security/certificates.ts';
-import { eventually, runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import {
+  authorizerConfig,
+  eventually,
+  runHighwaterCli,
+  createTemporaryDirectory,
+  TestCluster,
+} from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
-const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const topic = 'inside';
 const dayMs = 86_400_000;
 
@@ -34,7 +39,7 @@ describe.each([
   ['with a login alone', ['--user', 'alice:secret']],
 ])('a cluster whose nodes authenticate %s', (_, options) => {
   test('handles writes, transactions and a controller failover', async () => {
-    const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizer, ...options);
+    const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizerConfig, ...options);
     const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     await createTopic(kafka, topic, 6);
     await createTopic(kafka, 'deals', 1);

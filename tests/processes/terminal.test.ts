@@ -16,20 +16,19 @@ import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
-import { cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { authorizerConfig, cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { serveJson } from '../support/loopback-http.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { connectMessageHandlers, readPartition } from '../support/messages.ts';
 import { createCommandRunner, type CommandRunner } from '../support/terminal-commands.ts';
 
-const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const orderSchema = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}';
 let cluster: TestCluster;
 let run: CommandRunner;
 let direct: ReturnType<typeof connectMessageHandlers>;
 
 beforeAll(async () => {
-  const settings = [authorizer, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
+  const settings = [authorizerConfig, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
   const configs = settings.flatMap((setting) => ['--config', setting]);
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...configs);
   run = createCommandRunner('--data', cluster.ready.dataDir);

@@ -6,13 +6,12 @@ import { join } from 'node:path';
 import kafkajs, { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createAuthority, issueCertificate, readCertificate } from '../../main/cluster/security/certificates.ts';
-import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { authorizerConfig, runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 // These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
-const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const topic = 'sealed';
 const dayMs = 86_400_000;
 
@@ -43,7 +42,7 @@ describe('a TLS listener that requests client certificates', () => {
   let cluster: TestCluster;
 
   beforeAll(async () => {
-    cluster = await TestCluster.up('--ephemeral', '--tls', '--client-auth', 'requested', '--config', authorizer);
+    cluster = await TestCluster.up('--ephemeral', '--tls', '--client-auth', 'requested', '--config', authorizerConfig);
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 3);
   });
 

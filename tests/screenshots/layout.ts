@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { populateScreenshotCluster } from './cluster-content.ts';
@@ -92,12 +92,8 @@ const { values } = parseArgs({
   options: { to: { type: 'string', default: 'test-results/layout' }, only: { type: 'string', default: '' } },
 });
 mkdirSync(values.to, { recursive: true });
-const executablePath = findChromiumPath();
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
-const cluster = await TestCluster.start('app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0');
+const browser = await chromium.launch(chromiumLaunchOptions());
+const cluster = await TestCluster.app();
 let disconnect = (): Promise<void> => Promise.resolve();
 try {
   disconnect = await populateScreenshotCluster(cluster.ready.bootstrap);

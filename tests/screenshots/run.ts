@@ -8,23 +8,18 @@
 // - `--theme dark|light`: capture only this theme
 // - `--size WxH`: window size (default 1280x800)
 
-import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
-import { eventually } from '../support/cluster.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
+import { authorizerConfig, TestCluster } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import { createUsersQuotasAndAcls, populateScreenshotCluster } from './cluster-content.ts';
 import { type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
-const cliPath = resolve('dist/cli/main.js');
-const authorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
-
-type App = { readonly process: ChildProcess; readonly url: string; readonly bootstrap: string };
 
 const { values } = parseArgs({
   options: {
@@ -39,22 +34,18 @@ const wanted = screenshotTargets.filter(({ name }) => only === undefined || only
 const [width = 1280, height = 800] = values.size.split('x').map(Number);
 mkdirSync(values.to, { recursive: true });
 
-const executablePath = findChromiumPath();
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
+const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await takeAll(
     wanted.filter(({ isSecured }) => isSecured === undefined),
     [],
-    ({ bootstrap }) => populateScreenshotCluster(bootstrap),
+    ({ ready }) => populateScreenshotCluster(ready.bootstrap),
   );
   await takeAll(
     wanted.filter(({ isSecured }) => isSecured),
-    ['--sasl', '--user', 'checkout:secret', '--config', `authorizer.class.name=${authorizer}`],
-    async ({ url }) => {
-      const client = await ContractClient.connect(url);
+    ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig],
+    async ({ uiUrl }) => {
+      const client = await ContractClient.connect(uiUrl);
       await createUsersQuotasAndAcls(client);
       return () => Promise.resolve(client.close());
     },
@@ -70,19 +61,19 @@ try {
 async function takeAll(
   some: readonly ScreenshotTarget[],
   options: readonly string[],
-  fill: (app: App) => Promise<() => Promise<void>>,
+  fill: (app: TestCluster) => Promise<() => Promise<void>>,
 ): Promise<void> {
   if (some.length === 0) return;
-  const app = await startApp(options);
+  const app = await TestCluster.app(...options);
   let leave = (): Promise<void> => Promise.resolve();
   try {
     leave = await fill(app);
     for (const theme of ['dark', 'light'] as const) {
-      if (values.theme === undefined || values.theme === theme) await take(some, app.url, theme);
+      if (values.theme === undefined || values.theme === theme) await take(some, app.uiUrl, theme);
     }
   } finally {
     await leave();
-    await stop(app.process);
+    await app.down();
   }
 }
 
@@ -115,23 +106,4 @@ async function settlePage(page: Page): Promise<void> {
   await page.evaluate(
     'document.fonts.ready.then(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))',
   );
-}
-
-async function startApp(options: readonly string[]): Promise<App> {
-  const args = ['app', '--no-open', '--ephemeral', '--cluster-port', '0', ...options];
-  const child = spawn(process.execPath, [cliPath, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  child.stdout.on('data', (part: Buffer) => (output += part.toString()));
-  await eventually('the app is ready', () => /bootstrap\s+\S+/.test(output) && /UI\s+http/.test(output));
-  return {
-    process: child,
-    url: /UI\s+(http\S+)/.exec(output)?.[1] ?? '',
-    bootstrap: /bootstrap\s+(\S+)/.exec(output)?.[1] ?? '',
-  };
-}
-
-async function stop(child: ChildProcess): Promise<void> {
-  const ended = new Promise((resolve) => child.on('exit', resolve));
-  child.kill('SIGTERM');
-  await ended;
 }

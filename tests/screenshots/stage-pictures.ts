@@ -20,7 +20,7 @@ import { readReportPlayer } from '../../main/rehearsal/drills/report/replay.ts';
 import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { animatePngs, type AnimationFrame } from './small-png.ts';
 
 const sequenceDrills = ['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'];
@@ -43,12 +43,8 @@ const { values } = parseArgs({
   },
 });
 
-const executablePath = findChromiumPath();
 const runs = (values.sequences === undefined ? ['leader-crash'] : sequenceDrills).map(record);
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
+const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   for (const [index, run] of runs.entries()) {
     const page = await openReport(run);

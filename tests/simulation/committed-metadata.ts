@@ -3,15 +3,13 @@
 // - Consecutive voters records differ by at most one voter (KIP-853).
 
 import { readControlBatch } from '../../main/broker/raft/control-batches.ts';
-import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
+import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
-import { primaryLogDirectory } from './log-directories.ts';
+import { listMetadataBatches } from './log-directories.ts';
 
 type Voters = ReadonlySet<string>;
 type Committed = { readonly nextOffset: number; readonly identity: string; readonly voters: Voters | null };
 type Report = (rule: string, message: string) => void;
-
-const directory = `${primaryLogDirectory}/__cluster_metadata-0`;
 
 export class CommittedMetadata {
   readonly #batches = new Map<number, Committed>();
@@ -26,7 +24,7 @@ export class CommittedMetadata {
    * from the batch already stored for its offset.
    */
   collect(broker: number, disk: SimulatedDisk, highWatermark: number): void {
-    for (const batch of batchesOn(disk)) {
+    for (const batch of listMetadataBatches(disk)) {
       const { baseOffset, nextOffset, crc, partitionLeaderEpoch } = batch;
       if (nextOffset > highWatermark) return;
       // Include the leader epoch in the batch's identity, because the batch checksum does not cover the epoch.
@@ -68,13 +66,6 @@ export class CommittedMetadata {
       before = { offset, voters };
     }
   }
-}
-
-function* batchesOn(disk: SimulatedDisk): Generator<RecordBatch> {
-  const found = disk.find(directory);
-  if (found?.kind !== 'directory') return;
-  const logs = [...found.names].filter(([name]) => /^\d{20}\.log$/.test(name)).sort(([a], [b]) => (a < b ? -1 : 1));
-  for (const [, file] of logs) if (file.kind === 'file') yield* iterateBatches(file.contents());
 }
 
 /**

@@ -141,6 +141,7 @@ export class FaultApplier {
     const restart = (): void => brokers.ensureStarted(broker);
     switch (kind) {
       case 'kill':
+      case 'away':
         brokers.kill(broker);
         return restart;
       case 'power-loss':
@@ -165,9 +166,6 @@ export class FaultApplier {
           for (const id of gone) brokers.ensureStarted(id);
         };
       }
-      case 'away':
-        brokers.kill(broker);
-        return restart;
       case 'freeze':
         world.pause(broker);
         return () => world.resume(broker);

@@ -1,6 +1,7 @@
 // The log directories of simulated brokers, and helpers to inspect their contents.
 
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
+import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
 
 /** The first log directory. It also holds the metadata log, so a broker cannot run without it. */
 export const primaryLogDirectory = '/data';
@@ -20,6 +21,20 @@ export function* listPartitionDirectories(disk: SimulatedDisk): Generator<[name:
       if (entry.kind === 'directory' && /-\d+$/.test(name)) yield [name, entry];
     }
   }
+}
+
+/** Yields the batches of a replica directory in log order. */
+export function* listBatches(directory: Directory): Generator<RecordBatch> {
+  const segments = [...directory.names].filter(([name]) => /^\d{20}\.log$/.test(name));
+  for (const [, file] of segments.sort(([a], [b]) => (a < b ? -1 : 1))) {
+    if (file.kind === 'file') yield* iterateBatches(file.contents());
+  }
+}
+
+/** Yields the batches of the metadata log in log order, or none if the disk has no metadata log. */
+export function* listMetadataBatches(disk: SimulatedDisk): Generator<RecordBatch> {
+  const directory = disk.find(`${primaryLogDirectory}/__cluster_metadata-0`);
+  if (directory?.kind === 'directory') yield* listBatches(directory);
 }
 
 /** Whether the replica's only directory on this disk is inside a failed log directory. */

@@ -5,7 +5,7 @@
 import { transactionStates } from '../../main/broker/coordinators/transaction/transaction-metadata.ts';
 import { transactionCoordinatorRecords } from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
 import { readEndTransactionMarker } from '../../main/wire/records/control-records.ts';
-import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
+import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import {
@@ -13,7 +13,7 @@ import {
   type HistoryEvent,
   type TransactionEvent,
 } from '../../main/rehearsal/delivery-checks/history.ts';
-import { listPartitionDirectories } from './log-directories.ts';
+import { listBatches, listPartitionDirectories } from './log-directories.ts';
 
 type Report = (rule: string, message: string) => void;
 
@@ -133,10 +133,7 @@ function longestLogs(disks: ReadonlyMap<number, SimulatedDisk>): Map<string, Rec
   for (const disk of disks.values()) {
     for (const [name, directory] of listPartitionDirectories(disk)) {
       if (name.startsWith('__cluster_metadata')) continue;
-      const batches: RecordBatch[] = [];
-      for (const [file, entry] of [...directory.names].sort(([a], [b]) => (a < b ? -1 : 1))) {
-        if (entry.kind === 'file' && /^\d{20}\.log$/.test(file)) batches.push(...iterateBatches(entry.contents()));
-      }
+      const batches = [...listBatches(directory)];
       const end = batches.at(-1)?.nextOffset ?? 0;
       if (end > (logs.get(name)?.at(-1)?.nextOffset ?? 0)) logs.set(name, batches);
     }

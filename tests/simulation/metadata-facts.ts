@@ -3,11 +3,10 @@
 // state.
 
 import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/protocol/metadata-record-frame.ts';
-import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
-import { primaryLogDirectory } from './log-directories.ts';
+import { listMetadataBatches } from './log-directories.ts';
 
 type PartitionState = {
   readonly topic: string;
@@ -31,7 +30,6 @@ type Partitions = {
 
 const momentMs = 1e-6;
 const leaderUnchanged = -2;
-const directory = `${primaryLogDirectory}/__cluster_metadata-0`;
 
 export class PartitionStateHistory {
   /**
@@ -49,17 +47,12 @@ export class PartitionStateHistory {
 
   /** Collects the batches on this disk below `committed`, the node's own high watermark. */
   collect(disk: SimulatedDisk, committed: number): void {
-    const found = disk.find(directory);
-    if (found?.kind !== 'directory') return;
-    for (const [name, file] of found.names) {
-      if (file.kind !== 'file' || !/^\d{20}\.log$/.test(name)) continue;
-      for (const batch of iterateBatches(file.contents())) {
-        if (batch.isControl || batch.nextOffset > committed || this.#records.has(batch.baseOffset)) continue;
-        const records = [...readBatchRecords(batch)].flatMap(({ value }) =>
-          value === null ? [] : [decodeMetadataRecord(value)],
-        );
-        this.#records.set(batch.baseOffset, records);
-      }
+    for (const batch of listMetadataBatches(disk)) {
+      if (batch.isControl || batch.nextOffset > committed || this.#records.has(batch.baseOffset)) continue;
+      const records = [...readBatchRecords(batch)].flatMap(({ value }) =>
+        value === null ? [] : [decodeMetadataRecord(value)],
+      );
+      this.#records.set(batch.baseOffset, records);
     }
   }
 

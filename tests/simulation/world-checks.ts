@@ -3,9 +3,8 @@
 
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { BrokerReport, ReplicaReport } from '../../main/broker/contract.ts';
-import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
-import { isReplicaOffline, listPartitionDirectories } from './log-directories.ts';
+import { listBatches, isReplicaOffline, listPartitionDirectories } from './log-directories.ts';
 import { recreatedTopic } from './clients/recreator.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
@@ -231,12 +230,10 @@ function logEndOf(disk: SimulatedDisk, name: string): number {
   for (const [found, directory] of listPartitionDirectories(disk)) {
     if (found !== name) continue;
     for (const each of directory.names.keys()) if (/^\d{20}\.log$/.test(each)) end = Math.max(end, parseInt(each, 10));
-    for (const { nextOffset } of batchesOf(directory)) end = Math.max(end, nextOffset);
+    for (const { nextOffset } of listBatches(directory)) end = Math.max(end, nextOffset);
   }
   return end;
 }
-
-type Directory = SimulatedDisk['root'];
 
 /**
  * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches.
@@ -257,7 +254,7 @@ export function compareReplicas(
       if (name.startsWith(`${compactedTopic}-`)) continue;
       const known = batches.get(name) ?? new Map<number, { broker: number; bytes: Buffer }>();
       batches.set(name, known);
-      for (const { baseOffset, nextOffset, bytes } of batchesOf(directory)) {
+      for (const { baseOffset, nextOffset, bytes } of listBatches(directory)) {
         if (nextOffset <= (logStarts.get(name) ?? 0)) continue;
         const other = known.get(baseOffset);
         if (other === undefined) known.set(baseOffset, { broker, bytes });
@@ -274,17 +271,8 @@ export function readLogEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number
   const ends = new Map<string, number>();
   for (const [name, directory] of listPartitionDirectories(disk)) {
     let end = 0;
-    for (const { nextOffset } of batchesOf(directory)) end = Math.max(end, nextOffset);
+    for (const { nextOffset } of listBatches(directory)) end = Math.max(end, nextOffset);
     ends.set(name, end);
   }
   return ends;
-}
-
-function* batchesOf(directory: Directory): Generator<{ baseOffset: number; nextOffset: number; bytes: Buffer }> {
-  for (const [name, file] of [...directory.names].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    if (file.kind !== 'file' || !/^\d{20}\.log$/.test(name)) continue;
-    for (const batch of iterateBatches(file.contents())) {
-      yield { baseOffset: batch.baseOffset, nextOffset: batch.nextOffset, bytes: batch.bytes };
-    }
-  }
 }

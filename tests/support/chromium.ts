@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 
-export function findChromiumPath(): string | undefined {
+function findChromiumPath(): string | undefined {
   const candidates = [
     process.env['HIGHWATER_CHROMIUM'],
     chromium.executablePath(),
@@ -45,7 +45,13 @@ const addressBar = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFu
  * Returns Chromium's launch flags. The sandbox is disabled for root (common in containers), where Chromium cannot use
  * it.
  */
-export function buildChromiumArguments(): string[] {
+function buildChromiumArguments(): string[] {
   const features = `--disable-features=${[...playwrightsFeatures, ...addressBar].join(',')}`;
   return process.getuid?.() === 0 ? ['--no-sandbox', features] : [features];
+}
+
+/** Returns Playwright's launch options for the browser that the tests use, with any additional flags. */
+export function chromiumLaunchOptions(...flags: string[]): { args: string[]; executablePath?: string } {
+  const executablePath = findChromiumPath();
+  return { args: [...buildChromiumArguments(), ...flags], ...(executablePath === undefined ? {} : { executablePath }) };
 }

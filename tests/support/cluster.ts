@@ -42,6 +42,9 @@ export type ReadyLine = {
 export type ClusterStatusJson = ReturnType<typeof clusterStatusJson>;
 
 export const cliPath = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
+export const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
+/** The `--config` value that enables ACLs. */
+export const authorizerConfig = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
 export type CommandResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
@@ -69,6 +72,14 @@ export class TestCluster {
     return TestCluster.start('up', '--json', ...(args.includes('--port') ? [] : ['--port', '0']), ...args);
   }
 
+  /**
+   * Starts `highwater app` with an ephemeral cluster on free ports, without opening a browser. With `--no-cluster`, the
+   * ready line describes no cluster, so use only `uiUrl` and `down`.
+   */
+  static app(...args: string[]): Promise<TestCluster> {
+    return TestCluster.start('app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0', ...args);
+  }
+
   /** Starts a cluster with any `highwater` command that prints the JSON ready line, such as `app --json`. */
   static async start(...all: string[]): Promise<TestCluster> {
     const supervisor = spawn(process.execPath, [cliPath, ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -90,6 +101,10 @@ export class TestCluster {
 
   get output(): string {
     return this.#output.text;
+  }
+
+  get uiUrl(): string {
+    return present(this.ready.uiUrl, 'the URL of the UI');
   }
 
   get brokerAddresses(): string[] {

@@ -78,7 +78,6 @@ export class ScriptedController {
   readonly history: Change[] = [];
   /** While false, the controller rejects requests and delivers no changes. */
   isReachable = true;
-  alterPartitionCount = 0;
   private readonly world: SimulatedWorld;
   private readonly topicNames = new Map<TopicId, string>();
   private readonly nodes = new Map<BrokerId, { node: ScriptedControllerNode; told: number }>();
@@ -177,7 +176,6 @@ export class ScriptedController {
 
   /** Handles an AlterPartition request, with a simulated network delay in each direction. */
   alterPartition(from: BrokerId, request: AlterPartitionRequest): Promise<AlterPartitionResponse> {
-    this.alterPartitionCount++;
     return new Promise((resolve, reject) => {
       this.later(() => {
         if (!this.isReachable || this.nodes.get(from)?.node.isAlive() !== true) {

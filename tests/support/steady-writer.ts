@@ -19,10 +19,6 @@ export class ContinuousProducer {
     this.#loops = this.acknowledged.map((list, partition) => this.#write(partition, list));
   }
 
-  get count(): number {
-    return this.acknowledged.reduce((sum, list) => sum + list.length, 0);
-  }
-
   async #write(partition: number, list: string[]): Promise<void> {
     while (!this.#stopped) {
       const values = Array.from({ length: 5 }, () => String(this.#next++));

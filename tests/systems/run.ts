@@ -7,7 +7,7 @@
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { ClusterPage } from '../e2e/pages/cluster-page.ts';
 import { eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
@@ -101,11 +101,7 @@ async function deleteTopicRepeatedly(cluster: SmokeTestCluster): Promise<void> {
 }
 
 async function showPage(url: string): Promise<void> {
-  const executablePath = findChromiumPath();
-  const browser = await chromium.launch({
-    args: buildChromiumArguments(),
-    ...(executablePath === undefined ? {} : { executablePath }),
-  });
+  const browser = await chromium.launch(chromiumLaunchOptions());
   try {
     const page = new ClusterPage(await browser.newPage());
     await page.open(url);

@@ -7,14 +7,12 @@
 // Requires Linux (CPU time comes from /proc), `npm run build`, Chromium, and an open file limit (`ulimit -n`) high
 // enough for all segments.
 
-import { spawn, type ChildProcess } from 'node:child_process';
-import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type CDPSession, type Page } from '@playwright/test';
 import { pause } from '../benchmarks/clusters/cluster.ts';
 import { readCpuSeconds, measureMachineCpuPercent } from '../benchmarks/processes.ts';
-import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
-import { eventually } from '../support/cluster.ts';
+import { chromiumLaunchOptions } from '../support/chromium.ts';
+import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { writeReportResults } from '../support/reports.ts';
 import { ContractClient } from '../support/contract-client.ts';
@@ -36,7 +34,6 @@ import {
 } from './measure-page.ts';
 import { scrollableLists, measuredScreens } from './places.ts';
 
-const cliPath = resolve('dist/cli/main.js');
 const overMs = 10_000;
 const scrollMs = 3_000;
 const openingRounds = 7;
@@ -64,26 +61,22 @@ const size: ClusterSize = {
 const rows = ['| what | measured |', '| --- | --- |'];
 
 const others = await measureMachineCpuPercent(3_000);
-const app = await startApp();
-const client = await ContractClient.connect(app.url);
-const executablePath = findChromiumPath();
-const browser = await chromium.launch({
-  args: buildChromiumArguments(),
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
+const app = await TestCluster.app('--no-demo');
+const client = await ContractClient.connect(app.uiUrl);
+const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await timed(`${size.topics} topics of ${size.partitions} partitions, RF ${size.replication}`, () =>
     createTopics(client, size),
   );
   await timed(`${size.records} records in "${longTopicName}"`, () => fillLongTopic(client, size.records));
-  const consumers = await timed(`${size.members} members`, () => startMembers(app.bootstrap, size.members));
+  const consumers = await timed(`${size.members} members`, () => startMembers(app.ready.bootstrap, size.members));
   const endClients = await timed('limits, users and open transactions', () =>
-    addQuotasUsersAndTransactions(client, app.bootstrap),
+    addQuotasUsersAndTransactions(client, app.ready.bootstrap),
   );
-  const endTraffic = await startTraffic(app.bootstrap, size);
+  const endTraffic = await startTraffic(app.ready.bootstrap, size);
   const { view } = await client.request('cluster.snapshot', {});
   const brokers = view.brokers.flatMap(({ pid }) => (pid === null ? [] : [pid]));
-  const supervisor = app.process.pid ?? 0;
+  const supervisor = app.ready.supervisorPid;
   await pause(5_000);
 
   row('Others used, before the start', `${others.toFixed(0)} % of a core`);
@@ -95,7 +88,7 @@ try {
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const pushes = countReceivedWebSocketTraffic(session);
   const first = performance.now();
-  await page.goto(app.url);
+  await page.goto(app.uiUrl);
   await page.getByRole('grid', { name: 'Partitions by broker' }).getByRole('rowheader').nth(1).waitFor();
   row('First page, from the address to the matrix', `${(performance.now() - first).toFixed(0)} ms`);
 
@@ -123,9 +116,7 @@ try {
 } finally {
   await browser.close();
   client.close();
-  const ended = new Promise((ended) => app.process.on('exit', ended));
-  app.process.kill('SIGTERM');
-  await ended;
+  await app.down();
 }
 if (values['write-docs'] === true) writeReportResults('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
@@ -194,17 +185,4 @@ async function timed<Result>(what: string, act: () => Promise<Result>): Promise<
 function row(name: string, value: string): void {
   rows.push(`| ${name} | ${value} |`);
   console.log(rows.at(-1));
-}
-
-async function startApp(): Promise<{ process: ChildProcess; url: string; bootstrap: string }> {
-  const args = ['app', '--no-open', '--no-demo', '--ephemeral', '--cluster-port', '0'];
-  const child = spawn(process.execPath, [cliPath, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  child.stdout.on('data', (part: Buffer) => (output += part.toString()));
-  await eventually('the app is ready', () => /bootstrap\s+\S+/.test(output) && /UI\s+http/.test(output));
-  return {
-    process: child,
-    url: /UI\s+(http\S+)/.exec(output)?.[1] ?? '',
-    bootstrap: /bootstrap\s+(\S+)/.exec(output)?.[1] ?? '',
-  };
 }

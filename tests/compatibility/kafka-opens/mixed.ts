@@ -39,7 +39,7 @@ async function runNodeSwaps(
       for (const id of ids) {
         await cluster.exchange(id, isToKafka ? 'kafka' : 'ours', () => write(wire, producer, written));
         say(`node ${id} is ${isToKafka ? 'Kafka' : 'ours'}, in every ISR`);
-        problems.push(...(await checkLeadsAndVotes(wire, id, isToKafka ? 'Kafka' : 'ours')));
+        await checkLeadsAndVotes(wire, id, isToKafka ? 'Kafka' : 'ours');
         await write(wire, producer, written);
       }
       const facts = await readClusterState(wire, read);
@@ -78,7 +78,7 @@ async function write(
 }
 
 /** Checks that the node leads its preferred partitions, and is either the quorum's leader or a caught-up voter. */
-async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<string[]> {
+async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<void> {
   await retry('the preferred leaders', async () => {
     const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });
     throwOnError('ElectLeaders', answer.errorCode);
@@ -89,7 +89,7 @@ async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: str
       for (const { partitionIndex, leaderId, replicaNodes } of each)
         if (leaderId !== replicaNodes[0]) throw new Error(`${name ?? ''}-${partitionIndex} is led by ${leaderId}`);
   });
-  const voter = await retry(`node ${id} (${product}) as a voter`, async () => {
+  await retry(`node ${id} (${product}) as a voter`, async () => {
     const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     const answer = await wire.askAny(describeQuorumApi, 2, { topics: asked });
     throwOnError('DescribeQuorum', answer.errorCode);
@@ -98,7 +98,5 @@ async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: str
     if (partition === undefined || found === undefined) throw new Error(`${id} is no voter`);
     if (partition.leaderId !== id && partition.highWatermark - found.logEndOffset > 20)
       throw new Error(`${id} is at ${found.logEndOffset} of ${partition.highWatermark}`);
-    return found;
   });
-  return voter.replicaId === id ? [] : [`node ${id} does not vote`];
 }

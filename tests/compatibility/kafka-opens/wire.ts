@@ -6,6 +6,7 @@ import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-co
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
 import { RawClient } from '../../support/raw-client.ts';
 import { pause } from '../../benchmarks/clusters/cluster.ts';
+import { zeroUuid } from '../../../main/wire/protocol/uuid.ts';
 
 const responseTimeoutMs = 10_000;
 const retryTimeoutMs = 90_000;
@@ -121,5 +122,3 @@ export class RetryingClient {
     });
   }
 }
-
-const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';

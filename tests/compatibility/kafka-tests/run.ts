@@ -1,7 +1,7 @@
 // `npm run kafka-tests` runs the integration tests shipped in Apache Kafka's jars against Highwater brokers. See
 // README.md in this folder.
 
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync, existsSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync, existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -110,7 +110,6 @@ async function compileShim(jars: string): Promise<string> {
   const sources = join(findProjectRoot(), 'tests/compatibility/kafka-tests/shim');
   const files = readdirSync(sources).map((file) => join(sources, file));
   const classes = mkdtempSync(join(tmpdir(), 'highwater-kafka-tests-classes-'));
-  mkdirSync(classes, { recursive: true });
   await runCommand('javac', ['-nowarn', '-cp', `${jars}/*`, '-d', classes, ...files]);
   return classes;
 }

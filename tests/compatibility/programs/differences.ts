@@ -13,11 +13,6 @@ export type OutputDifference = {
   readonly reason: string | null;
 };
 
-type Reason = { readonly of: RegExp; readonly because: string };
-
-/** Patterns of output lines that may differ between Highwater and Kafka, each with its reason. */
-const reasons: readonly Reason[] = [];
-
 /** Lists the cases whose output or failure differs between Highwater and Kafka. */
 export function compareResults(
   ours: readonly ProgramResult[],
@@ -37,10 +32,7 @@ export function compareResults(
         const because = 'the same lines in another order';
         return [{ program: program.name, case: each.name, ours: [], kafkas: [], reason: because }];
       }
-      const lines = [...onlyOurs, ...onlyTheirs];
-      const known = lines.map((line) => reasons.find(({ of }) => of.test(line))?.because ?? null);
-      const reason = known.includes(null) ? null : [...new Set(known)].join(' ');
-      return [{ program: program.name, case: each.name, ours: onlyOurs, kafkas: onlyTheirs, reason }];
+      return [{ program: program.name, case: each.name, ours: onlyOurs, kafkas: onlyTheirs, reason: null }];
     });
   });
 }

@@ -3,10 +3,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeDisk } from '../../../main/runtime/node/node-disk.ts';
-import type { ConformanceSuite } from '../suite.ts';
+import { runSuite } from '../suite.ts';
 import type { TestDisk } from './partition-files.ts';
 import { createDataDirectorySuite } from './datadir-suite.ts';
 import {
@@ -17,21 +16,9 @@ import {
   createSimulatedTestDisk,
 } from './suite.ts';
 
-const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
-
 function realDisk(): TestDisk {
   const root = mkdtempSync(join(tmpdir(), 'highwater-log-'));
   return { disk: nodeDisk(), root, dispose: () => rmSync(root, { recursive: true }) };
-}
-
-function outcome(suite: ConformanceSuite): { passed: number; failures: string[] } {
-  let passed = 0;
-  const failures: string[] = [];
-  suite.run(vectors, (ok, name, detail) => {
-    if (ok) passed++;
-    else failures.push(`${name}: ${detail ?? ''}`);
-  });
-  return { passed, failures };
 }
 
 describe.each([
@@ -49,7 +36,7 @@ describe.each([
       fact: 'opens and reads the data directories of a real Kafka cluster',
     },
   ])('$fact ($count test vectors)', ({ suite, count }) => {
-    const { passed, failures } = outcome(suite);
+    const { passed, failures } = runSuite(suite);
     expect(failures).toEqual([]);
     expect(passed).toBe(count);
   });

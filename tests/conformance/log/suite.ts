@@ -1,7 +1,6 @@
 // Checks that Highwater's partition log behaves like Kafka's. The suites cover segment bytes, recovery of damaged
 // directories, producer sequence checks and compaction.
 
-import { join } from 'node:path';
 import { toLeaderEpoch } from '../../../main/core/ids.ts';
 import { filterBatch } from '../../../main/broker/log/compaction.ts';
 import { LogError } from '../../../main/broker/log/log-error.ts';
@@ -12,12 +11,11 @@ import { iterateBatches, RecordBatch } from '../../../main/wire/records/record-b
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import {
-  readGzippedJsonLines,
+  createRecordsSuite,
   isSameJson,
   formatJsonForFailure,
   type Json,
   type JsonObject,
-  type CaseReporter,
   type ConformanceSuite,
 } from '../suite.ts';
 import { compareFiles, openLog, readFiles, writeFiles, type TestDisk } from './partition-files.ts';
@@ -31,23 +29,14 @@ export function createSimulatedTestDisk(): TestDisk {
 type Check = (line: JsonObject, testDisk: TestDisk) => string | null;
 
 function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestDisk): ConformanceSuite {
-  return {
-    name,
-    run(directory: string, report: CaseReporter) {
-      for (const line of readGzippedJsonLines(join(directory, 'records', file))) {
-        const testDisk = makeDisk();
-        let problem: string | null;
-        try {
-          problem = check(line, testDisk);
-        } catch (error) {
-          problem = error instanceof Error ? (error.stack ?? error.message) : String(error);
-        } finally {
-          testDisk.dispose();
-        }
-        report(problem === null, `records/${file} ${line['case'] as string}`, problem ?? undefined);
-      }
-    },
-  };
+  return createRecordsSuite(name, file, (line) => {
+    const testDisk = makeDisk();
+    try {
+      return check(line, testDisk);
+    } finally {
+      testDisk.dispose();
+    }
+  });
 }
 
 export const createSegmentsSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>

@@ -1,8 +1,7 @@
 // Runs the test vectors for record batches as unit tests.
 
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { ConformanceSuite } from '../suite.ts';
+import { runSuite } from '../suite.ts';
 import {
   leaderAppendSuite,
   recordBatchFormatSuite,
@@ -10,18 +9,6 @@ import {
   kraftControlSuite,
   legacyFormatsSuite,
 } from './suite.ts';
-
-const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
-
-function outcome(suite: ConformanceSuite): { passed: number; failures: string[] } {
-  let passed = 0;
-  const failures: string[] = [];
-  suite.run(vectors, (ok, name, detail) => {
-    if (ok) passed++;
-    else failures.push(`${name}: ${detail ?? ''}`);
-  });
-  return { passed, failures };
-}
 
 test.each([
   {
@@ -34,7 +21,7 @@ test.each([
   { suite: leaderAppendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
   { suite: invalidBatchesSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
 ])('$fact ($count test vectors)', ({ suite, count }) => {
-  const { passed, failures } = outcome(suite);
+  const { passed, failures } = runSuite(suite);
   expect(failures).toEqual([]);
   expect(passed).toBe(count);
 });

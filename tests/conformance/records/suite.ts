@@ -1,7 +1,6 @@
 // Conformance suites for record batches. They cover reading every batch format, building batches, the bytes that a
 // leader stores, and the error for each invalid batch. Kafka's own classes generated the expected results.
 
-import { join } from 'node:path';
 import { ErrorCode, type ErrorName } from '../../../main/wire/protocol/errors.ts';
 import { BatchBuilder, buildEmptyBatch, type BatchOptions } from '../../../main/wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
@@ -25,9 +24,8 @@ import {
   validateForLeader,
 } from '../../../main/wire/records/validation.ts';
 import {
+  createRecordsSuite,
   type JsonObject,
-  readGzippedJsonLines,
-  type CaseReporter,
   isSameJson,
   formatJsonForFailure,
   type ConformanceSuite,
@@ -36,34 +34,17 @@ import { describeBatch } from './describe-batch.ts';
 
 await prepareCompression('zstd');
 
-function suiteOf(name: string, file: string, check: (line: JsonObject) => string | null): ConformanceSuite {
-  return {
-    name,
-    run(directory: string, report: CaseReporter) {
-      for (const line of readGzippedJsonLines(join(directory, 'records', file))) {
-        let problem: string | null;
-        try {
-          problem = check(line);
-        } catch (error) {
-          problem = error instanceof Error ? (error.stack ?? error.message) : String(error);
-        }
-        report(problem === null, `records/${file} ${line['case'] as string}`, problem ?? undefined);
-      }
-    },
-  };
-}
-
 function bytesOf(line: JsonObject, name: string): Buffer {
   return Buffer.from(line[name] as string, 'hex');
 }
 
-export const recordBatchFormatSuite = suiteOf('record batches', 'batches.jsonl.gz', checkBatches);
-export const legacyFormatsSuite = suiteOf('old message formats', 'legacy.jsonl.gz', checkBatches);
-export const kraftControlSuite = suiteOf('kraft control records', 'kraft-control.jsonl.gz', (line) => {
+export const recordBatchFormatSuite = createRecordsSuite('record batches', 'batches.jsonl.gz', checkBatches);
+export const legacyFormatsSuite = createRecordsSuite('old message formats', 'legacy.jsonl.gz', checkBatches);
+export const kraftControlSuite = createRecordsSuite('kraft control records', 'kraft-control.jsonl.gz', (line) => {
   return checkBatches(line) ?? checkControlRewrite(line);
 });
-export const leaderAppendSuite = suiteOf('append as leader', 'append.jsonl.gz', checkAppend);
-export const invalidBatchesSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
+export const leaderAppendSuite = createRecordsSuite('append as leader', 'append.jsonl.gz', checkAppend);
+export const invalidBatchesSuite = createRecordsSuite('refused records', 'invalid.jsonl.gz', checkInvalid);
 
 export const recordSuites: readonly ConformanceSuite[] = [
   recordBatchFormatSuite,

@@ -3,7 +3,6 @@
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
-import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { offsetCommitApi } from '../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
@@ -85,7 +84,7 @@ export class ConsumerProtocolMember {
   /** Sends a heartbeat and applies the assignment in the response. Returns false if either step failed. */
   async #heartbeat(): Promise<boolean> {
     const { group, topic } = this.#options;
-    this.#coordinator ??= await this.#findCoordinator();
+    this.#coordinator ??= await this.#client.findCoordinator(0, this.#options.group);
     if (this.#coordinator === null || !(await this.#learnTopic())) return false;
     if (this.#memberId === '') this.#memberId = `${this.#client.name}-${this.#client.random.below(1_000_000)}`;
     const owned = [{ topicId: this.#topicId, partitions: [...this.#fetcher.positions.keys()] }];
@@ -179,12 +178,6 @@ export class ConsumerProtocolMember {
       this.#committed.set(partition, offset);
       this.#history.committed({ startMs, group, topic, partition, offset });
     }
-  }
-
-  async #findCoordinator(): Promise<number | null> {
-    const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
-    return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
   async #learnTopic(): Promise<boolean> {

@@ -11,7 +11,6 @@ import {
 } from '../../../main/wire/net/transactional-producer.ts';
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { endTxnApi } from '../../../main/wire/protocol/messages/end-txn.ts';
-import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import { produceApi, type ProduceRequest } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
@@ -82,8 +81,6 @@ export class TransactionalCopier {
    * Set once the input has stopped growing. The copier then uses larger transactions and does not pause between them.
    */
   isInHurry = false;
-  /** The number of transactions whose commit was confirmed. */
-  commits = 0;
 
   constructor(client: SimulatedClient, options: TransactionalCopierOptions, history: HistoryRecorder) {
     this.#client = client;
@@ -192,7 +189,6 @@ export class TransactionalCopier {
       if (this.#options.version === 2) this.#recordEpoch(false);
       this.#settled(open, isCommit ? 'committed' : 'aborted');
       if (isCommit) {
-        this.commits++;
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
       } else this.#rewind();
     } catch (error) {
@@ -288,20 +284,13 @@ export class TransactionalCopier {
     const name = `${keyType} ${key}`;
     const cached = this.#coordinators.get(name);
     if (api.name === endTxnApi.name && cached !== undefined) this.#history.onEnding(cached);
-    const known = cached ?? (await this.#findCoordinator(keyType, key));
+    const known = cached ?? (await this.#client.findCoordinator(keyType, key, 4));
     if (known === null) return null;
     this.#coordinators.set(name, known);
     const coordinatorResponse = await this.#client.request(known, api, request, version);
     // After any error, look up the coordinator again in case it has moved.
     if (coordinatorResponse === null || !hasNoErrorCode(coordinatorResponse)) this.#coordinators.delete(name);
     return coordinatorResponse;
-  }
-
-  async #findCoordinator(keyType: 0 | 1, key: string): Promise<number | null> {
-    const request = { keyType, coordinatorKeys: [key] };
-    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request, 4))
-      ?.coordinators[0];
-    return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 }
 

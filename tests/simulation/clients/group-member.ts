@@ -2,7 +2,6 @@
 // offsets, commits its progress, and rejoins on a rebalance. Every commit carries a generation.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { heartbeatApi } from '../../../main/wire/protocol/messages/heartbeat.ts';
 import { joinGroupApi, type JoinGroupResponse } from '../../../main/wire/protocol/messages/join-group.ts';
 import { leaveGroupApi } from '../../../main/wire/protocol/messages/leave-group.ts';
@@ -55,17 +54,10 @@ export class ClassicGroupMember {
     }
   }
 
-  async #findCoordinator(): Promise<number | null> {
-    const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const response = await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request);
-    const found = response?.coordinators[0];
-    return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
-  }
-
   /** Joins the group. Returns null if the join failed and should be retried. */
   async #join(): Promise<(Generation & { readonly partitions: readonly number[] }) | null> {
     const { group, topic, sessionTimeoutMs } = this.#options;
-    this.#coordinator ??= await this.#findCoordinator();
+    this.#coordinator ??= await this.#client.findCoordinator(0, this.#options.group);
     const coordinator = this.#coordinator;
     if (coordinator === null) return null;
     const request = {

@@ -3,7 +3,6 @@
 // members stop without leaving the group.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
-import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { shareAcknowledgeApi } from '../../../main/wire/protocol/messages/share-acknowledge.ts';
 import { shareFetchApi, type ShareFetchResponse } from '../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../main/wire/protocol/messages/share-group-heartbeat.ts';
@@ -72,7 +71,7 @@ export class ShareMember {
   /** Sends a heartbeat, and returns false if it failed. */
   async #heartbeat(): Promise<boolean> {
     const { group: groupId, topic } = this.#options;
-    this.#coordinator ??= await this.#findCoordinator();
+    this.#coordinator ??= await this.#client.findCoordinator(0, this.#options.group);
     if (this.#coordinator === null) return false;
     const member = { groupId, memberId: this.#memberId, memberEpoch: this.#memberEpoch };
     const request = { ...member, subscribedTopicNames: [topic] };
@@ -88,12 +87,6 @@ export class ShareMember {
     if (response.assignment !== null) this.#assigned = assigned?.partitions ?? [];
     if (assigned !== undefined) this.#topicId = assigned.topicId;
     return true;
-  }
-
-  async #findCoordinator(): Promise<number | null> {
-    const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
-    return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
   async #fetchAll(): Promise<void> {

@@ -2,6 +2,8 @@
 // node. It looks up leaders through any broker, and ignores metadata whose leader epoch is older than one it has seen.
 
 import { NodeConnections } from '../../../main/wire/net/node-connections.ts';
+import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
+import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
 import { ProtocolError } from '../../../main/wire/protocol/protocol-error.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
@@ -110,6 +112,13 @@ export class SimulatedClient {
   async describe(broker: number, topic: string): Promise<MetadataResponse['topics'][number] | null> {
     const request = { topics: [{ name: topic }], allowAutoTopicCreation: false };
     return (await this.request(broker, metadataApi, request))?.topics[0] ?? null;
+  }
+
+  /** Looks up the coordinator of a group (key type 0) or a transactional id (key type 1). Returns null on failure. */
+  async findCoordinator(keyType: 0 | 1, key: string, version?: number): Promise<number | null> {
+    const request = { keyType, coordinatorKeys: [key] };
+    const found = (await this.request(this.anyBroker(), findCoordinatorApi, request, version))?.coordinators[0];
+    return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
   /** Refreshes the topic's leaders from any broker. Concurrent calls share one request. */

@@ -11,7 +11,7 @@ import {
   type Request as PageRequest,
   type Route,
 } from '@playwright/test';
-import { buildChromiumArguments, findChromiumPath } from '../chromium.ts';
+import { chromiumLaunchOptions } from '../chromium.ts';
 import type { ElectronProtocolDouble, ElectronSessionDouble } from './session.ts';
 
 /** The callbacks through which a window controls and observes its page. */
@@ -53,10 +53,8 @@ export class ChromiumHost {
    * Launches Chromium and resolves with its debugging port, which the test process uses to reach the windows' pages.
    */
   async open(): Promise<number> {
-    const executablePath = findChromiumPath();
     const context = await chromium.launchPersistentContext(this.#userDataDir, {
-      ...(executablePath === undefined ? {} : { executablePath }),
-      args: [...buildChromiumArguments(), '--remote-debugging-port=0'],
+      ...chromiumLaunchOptions('--remote-debugging-port=0'),
       viewport: { width: 1280, height: 800 },
     });
     this.#context = context;

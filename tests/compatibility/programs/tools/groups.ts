@@ -158,8 +158,7 @@ async function resetFromFile(tools: KafkaCliTools): Promise<string> {
 
 async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consumer'): Promise<string> {
   const group = `active-${protocol}`;
-  const property = protocol === 'consumer' ? '--consumer-property group.protocol=consumer' : '';
-  const command = protocol === 'consumer' ? property.replace('--consumer-property', '--command-property') : '';
+  const command = protocol === 'consumer' ? '--command-property group.protocol=consumer' : '';
   const consumer = tools.start('console-consumer', `--topic timed --group ${group} --from-beginning ${command}`);
   try {
     await pollUntil(`${group} to be stable`, 60_000, async () =>
