@@ -38,7 +38,11 @@ test("splits an election's duration into phases using journal events and client 
   expect(findElections(input)).toMatchObject([
     { of: 'payments-0', epoch: 4, detectionMs: 900, metadataMs: 20, discoveryMs: 200, totalMs: 1125, faultAtMs: 1000 },
   ]);
-  expect(computeIsrMetrics(input, new Map([['payments', 3]]))).toEqual({ shrinks: 1, recoveryMs: 2095, offlineMs: 0 });
+  expect(computeIsrMetrics(input, new Map([['payments', 3]]), 5000)).toEqual({
+    shrinks: 1,
+    recoveryMs: 2095,
+    offlineMs: 0,
+  });
   // The old leader acknowledged one request before it rejected the next.
   const handedOver = { ...input, strays: [{ client, partition: 'payments-0', untilMs: 2130 }] };
   expect(findElections(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
@@ -49,4 +53,23 @@ test("splits an election's duration into phases using journal events and client 
     refusals: [{ partition: 'payments-0', fromMs: 1975, toMs: 39_900 }],
   };
   expect(findElections(refused)).toMatchObject([{ discoveryMs: 50, refusedMs: 38_025, totalMs: 39_000 }]);
+});
+
+test('counts a partition that never gets a leader again as offline until the end of the run', () => {
+  const entry: JournalEntry = {
+    kind: 'partition.leaderElected',
+    topic: 'payments',
+    partition: 0,
+    leaderEpoch: 4,
+    leader: -1,
+    previousLeader: 1,
+    inSyncReplicas: [1],
+    unclean: false,
+  };
+  const events: JournalEvent[] = [
+    { id: 'broker-3:1', source: 'broker-3', sequence: 1, wallMs: 0, monotonicMs: 1000, cause: null, entry },
+  ];
+  const topics = new Set(['payments']);
+  const input = { originMs: 0, events, steps: [], topics, acknowledgements: [], refusals: [], strays: [] };
+  expect(computeIsrMetrics(input, new Map([['payments', 3]]), 5000).offlineMs).toBe(4000);
 });

@@ -177,9 +177,13 @@ export type IsrMetrics = { readonly shrinks: number; readonly recoveryMs: number
 
 /**
  * Returns the number of ISR shrinks, the longest time until an ISR was full again, and the longest time without a
- * leader.
+ * leader. A partition that never got a leader again counts as offline until `endMs`.
  */
-export function computeIsrMetrics(input: ElectionEvidence, fullSize: ReadonlyMap<string, number>): IsrMetrics {
+export function computeIsrMetrics(
+  input: ElectionEvidence,
+  fullSize: ReadonlyMap<string, number>,
+  endMs: number,
+): IsrMetrics {
   const missingSince = new Map<string, number>();
   const offlineSince = new Map<string, number>();
   let shrinks = 0;
@@ -212,5 +216,6 @@ export function computeIsrMetrics(input: ElectionEvidence, fullSize: ReadonlyMap
       offlineSince.delete(name);
     }
   }
+  for (const sinceMs of offlineSince.values()) offlineMs = Math.max(offlineMs, endMs - sinceMs);
   return { shrinks, recoveryMs: recoveryMs === null ? null : Math.round(recoveryMs), offlineMs: Math.round(offlineMs) };
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { clearLogBasedMetrics } from './metrics.ts';
+import type { RunEvidence } from './evidence.ts';
+import { checkExpectation } from './expectations.ts';
+import { clearLogBasedMetrics, computeClientMetrics } from './metrics.ts';
 
 test('clearLogBasedMetrics sets the total and per-client metrics that depend on the logs to null', () => {
   const figures = { lost: 0, 'lost.checkout': 0, 'duplicated.checkout': 0, violations: 0, 'consumed.billing': 7 };
@@ -10,4 +12,20 @@ test('clearLogBasedMetrics sets the total and per-client metrics that depend on 
     violations: null,
     'consumed.billing': 7,
   });
+});
+
+test.each([
+  ['first', [3, 0]],
+  ['last', [0, 3]],
+])('a total is unknown if the losses of the %s program are unknown', (_position, waitingCounts) => {
+  const programs = new Map(
+    waitingCounts.map((waiting) => [
+      waiting > 0 ? 'unfinished' : 'finished',
+      { counts: () => ({ records: 10, lost: [], twice: [], waiting }), standstills: 1, baseline: null },
+    ]),
+  );
+  const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
+  const metrics = computeClientMetrics([], [], evidence as unknown as RunEvidence, 0);
+  expect(metrics).toMatchObject({ 'recordsLost.finished': 0, 'recordsLost.unfinished': null, handled: 17 });
+  expect(checkExpectation('recordsLost', 0, metrics)).toMatchObject({ actual: null, passed: false });
 });

@@ -16,8 +16,14 @@ export type DrillMetrics = Readonly<Record<string, number | null>>;
 
 /** For these measures, the total over all clients is the maximum. For all others, it is the sum. */
 const maxAggregatedMeasures: ReadonlySet<string> = new Set([
-  ...['writesUnavailableMs', 'latencyP99Ms', 'hottestPartitionShare', 'readsUnavailableMs', 'registryUnavailableMs'],
-  ...['maxLag', 'drainMs', 'unownedMs'],
+  'writesUnavailableMs',
+  'latencyP99Ms',
+  'hottestPartitionShare',
+  'readsUnavailableMs',
+  'registryUnavailableMs',
+  'maxLag',
+  'drainMs',
+  'unownedMs',
 ]);
 
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
@@ -29,7 +35,10 @@ export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   );
 }
 
-/** Computes the metrics of each client, and the totals over all clients. `brokenMs` is the time of the first fault. */
+/**
+ * Computes the metrics of each client, and the totals over all clients. A sum is left out if any client's value is
+ * unknown, so that it cannot satisfy an expectation. `brokenMs` is the time of the first fault.
+ */
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],
@@ -38,9 +47,11 @@ export function computeClientMetrics(
 ): DrillMetrics {
   const { clients, originMs } = evidence;
   const figures: Record<string, number | null> = {};
+  const unknownSums = new Set<string>();
   const add = (client: string, own: DrillMetrics): void => {
     for (const [name, value] of Object.entries(own)) {
       figures[`${name}.${client}`] = value;
+      if (value === null && !maxAggregatedMeasures.has(name)) unknownSums.add(name);
       if (value === null) continue;
       const before = figures[name] ?? 0;
       figures[name] = maxAggregatedMeasures.has(name) ? Math.max(before, value) : before + value;
@@ -69,7 +80,7 @@ export function computeClientMetrics(
     const { copies = null, lost: copiesLost = null, duplicated: copiesDuplicated = null } = count ?? {};
     add(name, { copies, copiesLost, copiesDuplicated, workedAgain, fenced });
   }
-  return figures;
+  return Object.fromEntries(Object.entries(figures).filter(([name]) => !unknownSums.has(name)));
 }
 
 function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
@@ -126,7 +137,7 @@ export function computeClusterMetrics(
   { plan, prefix, events, samples }: RunEvidence,
 ): DrillMetrics {
   const fullSize = new Map(plan.topics.map((topic) => [prefix + topic.name, topic.replicationFactor]));
-  const isr = computeIsrMetrics(input, fullSize);
+  const isr = computeIsrMetrics(input, fullSize, samples.at(-1)?.atMs ?? 0);
   return {
     ...electionFigures(elections),
     ...summarizeLinkLoads(samples),
