@@ -66,7 +66,8 @@ export const measureNames: readonly string[] = [...perClient, ...perRun];
 
 /** Whether `name` is a valid measure, such as `lost`, or `lost.checkout` for a single client. */
 export function isValidMeasureName(name: string, clients: readonly string[]): boolean {
-  const [measure = '', client] = name.split('.', 2);
+  const [measure = '', client, extra] = name.split('.');
+  if (extra !== undefined) return false;
   if (client === undefined) return measureNames.includes(measure);
   return (perClient as readonly string[]).includes(measure) && clients.includes(client);
 }

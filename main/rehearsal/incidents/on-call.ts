@@ -26,7 +26,7 @@ export type OnCallSessionOptions = {
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
-/** The maximum number of diagnoses, and also of repairs, per incident. Further requests are ignored. */
+/** The maximum number of diagnoses, and also of repairs, per incident. Further requests are rejected. */
 const entriesMax = 100;
 
 export class OnCallSession {
@@ -73,7 +73,7 @@ export class OnCallSession {
   diagnose(cause: IncidentCauseKind, place: string): void {
     this.#requireTarget(incidentCauses[cause].at, place);
     this.notice();
-    if (this.#diagnoses.length >= entriesMax) return;
+    requireRoom(this.#diagnoses, 'diagnoses');
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
     this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [place])}`);
   }
@@ -82,9 +82,9 @@ export class OnCallSession {
   async repair(repair: RepairKind, place: string): Promise<void> {
     this.#requireTarget(repairChoices[repair].at, place);
     this.notice();
-    if (this.#repairs.length >= entriesMax) return;
+    requireRoom(this.#repairs, 'repairs');
     const atMs = this.#options.nowMs();
-    this.#options.addNote(`${formatCauseOrRepair(repairChoices[repair], [place])}`);
+    this.#options.addNote(formatCauseOrRepair(repairChoices[repair], [place]));
     this.#repairsInProgress += 1;
     try {
       await this.#options.repair(repair, place);
@@ -113,4 +113,9 @@ export class OnCallSession {
     if (known.includes(place)) return;
     throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `there are ${known.join(', ')}`);
   }
+}
+
+function requireRoom(entries: readonly unknown[], noun: string): void {
+  if (entries.length < entriesMax) return;
+  throw new ClusterError('TOO_MANY_ENTRIES', `an incident allows at most ${entriesMax} ${noun}`, 'Close the incident.');
 }

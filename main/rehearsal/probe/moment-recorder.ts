@@ -15,6 +15,7 @@ import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { findElections } from '../drills/verdict/elections.ts';
+import { findClientGaps } from '../timeline/client-gaps.ts';
 import { describeTrialImpact, describeProbeTrial } from '../timeline/probe-words.ts';
 import { expectationsByGuarantee, capitalize } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
@@ -40,8 +41,6 @@ type Recording = {
 
 const sampleMs = 100;
 const marksMax = 2000;
-/** A backlog that the program leaves unprocessed for at least this long is shown as a gap on the timeline. */
-const gapFromMs = 500;
 
 export class ProbeTrialRecorder implements ProbeObserver {
   readonly #options: ProbeTrialRecorderOptions;
@@ -210,18 +209,12 @@ function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs
 
 /** Returns the periods in which the program had a backlog but produced no results. */
 function gapsOf({ name, from }: ProgramPlan, samples: readonly DrillSample[]): ClientOutage[] {
-  const gaps: ClientOutage[] = [];
-  let sinceMs: number | null = null;
-  for (const { atMs, groups } of samples) {
-    const { consumedPerSecond = 0, lag = 0 } = groups[name] ?? {};
-    if (consumedPerSecond === 0 && (lag ?? 0) > 0) {
-      sinceMs ??= atMs;
-      continue;
-    }
-    if (sinceMs !== null && atMs - sinceMs >= gapFromMs) {
-      gaps.push({ client: name, kind: 'reads', partition: from, fromMs: sinceMs, toMs: atMs });
-    }
-    sinceMs = null;
-  }
-  return gaps;
+  const endMs = samples.at(-1)?.atMs ?? 0;
+  return findClientGaps('reads', [name], { samples, gaps: null }).map(({ fromMs, toMs }) => ({
+    client: name,
+    kind: 'reads',
+    partition: from,
+    fromMs,
+    toMs: toMs ?? endMs,
+  }));
 }

@@ -5,7 +5,7 @@ import { simplifyRebalanceReason, RunNarrator } from './run-narrator.ts';
 function narrated(
   events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[],
 ): (string | null)[] {
-  const narrator = new RunNarrator(['drill-payments']);
+  const narrator = new RunNarrator(['drill-payments', '_schemas']);
   return events.map(([atMs, entry, cause = null], sequence) => {
     const event: JournalEvent = {
       id: `broker-2:${sequence}`,

@@ -2,6 +2,7 @@
 // partitions and groups, and ignores other topics.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
 import { formatDuration, plural } from './format.ts';
 import { describeFaultAsClause } from './journal-sentences.ts';
 
@@ -33,10 +34,12 @@ export class RunNarrator {
   readonly #transactional = new Set<string>();
   #fault: JournalEvent | null = null;
 
-  /** `topics` are the drill's topics. If they have the drill prefix, its groups do too. */
+  /** `topics` are the drill's topics. If all except `_schemas` have the drill prefix, its groups do too. */
   constructor(topics: readonly string[]) {
     this.#topics = topics;
-    this.#groupPrefix = topics.every((topic) => topic.startsWith(drillPrefix)) ? drillPrefix : '';
+    this.#groupPrefix = topics.every((topic) => topic === schemasTopic || topic.startsWith(drillPrefix))
+      ? drillPrefix
+      : '';
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */

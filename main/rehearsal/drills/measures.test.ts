@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { isValidMeasureName } from './measures.ts';
+
+test.each([
+  ['lost', true],
+  ['lost.checkout', true],
+  ['lost.billing', false],
+  ['lost.checkout.x', false],
+  ['elections.checkout', false],
+])('isValidMeasureName(%s) is %s', (name, isValid) => {
+  expect(isValidMeasureName(name, ['checkout'])).toBe(isValid);
+});

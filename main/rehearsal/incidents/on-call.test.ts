@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import type { IncidentTargets } from '../../contract/incident-views.ts';
+import { OnCallSession } from './on-call.ts';
+
+test('rejects the 101st diagnosis and the 101st repair instead of ignoring them', async () => {
+  const places = { broker: ['1'] };
+  const session = new OnCallSession({
+    level: 'basic',
+    places: places as unknown as IncidentTargets,
+    nowMs: () => 0,
+    addNote: () => undefined,
+    repair: () => Promise.resolve(),
+  });
+  for (let count = 0; count < 100; count++) {
+    session.diagnose('broker-gone', '1');
+    await session.repair('network', '1');
+  }
+  expect(() => session.diagnose('broker-gone', '1')).toThrow('at most 100 diagnoses');
+  await expect(session.repair('network', '1')).rejects.toThrow('at most 100 repairs');
+});
