@@ -9,3 +9,12 @@ test('distinguishes link-local and metadata addresses from ordinary hosts', () =
     expect(isCloudMetadataAddress(host)).toBe(false);
   }
 });
+
+test('recognizes IPv4-mapped addresses in the hexadecimal form to which URLs normalize them', () => {
+  for (const host of ['[::ffff:a9fe:1]', '::FFFF:A9FE:1', '[::ffff:6464:64c8]']) {
+    expect(isCloudMetadataAddress(host)).toBe(true);
+  }
+  for (const host of ['[::ffff:7f00:1]', '[::ffff:a9f:e001]', '[2001:db8::a9fe:1]']) {
+    expect(isCloudMetadataAddress(host)).toBe(false);
+  }
+});
