@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { performance } from 'node:perf_hooks';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { blockProcess } from './block.ts';
 import { nodeClock } from './node-clock.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
@@ -24,3 +25,15 @@ test.each(['at', 'soon'] as const)(
     expect(monitor.longestMs).toBeGreaterThanOrEqual(59);
   },
 );
+
+test('a stall from an expired period does not hide a later, shorter stall', () => {
+  let nowMs = 0;
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => now.mockRestore());
+  const monitor = new EventLoopMonitor();
+  const clock = monitor.watched({ ...nodeClock(), soon: (action) => action() });
+  clock.soon(() => (nowMs += 500));
+  nowMs = 70_000;
+  clock.soon(() => (nowMs += 400));
+  expect(monitor.longestMs).toBe(400);
+});

@@ -56,7 +56,6 @@ export class EventLoopMonitor {
   };
 
   #note(tookMs: number): void {
-    if (tookMs <= this.#longestMs) return;
     this.#rotatePeriod(performance.now());
     this.#longestMs = Math.max(this.#longestMs, tookMs);
   }

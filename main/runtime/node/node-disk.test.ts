@@ -238,3 +238,7 @@ describe.skipIf(process.platform === 'win32')('the power-loss marker file', () =
     }
   });
 });
+
+it.skipIf(process.platform === 'win32')('isDirectory throws a DiskError if the path cannot be inspected', () => {
+  expect(() => disk.isDirectory(join(directory, 'x'.repeat(300)))).toThrow(code('io'));
+});

@@ -71,7 +71,8 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
         pendingSyncs,
       ),
     exists: (path) => existsSync(path),
-    isDirectory: (path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false,
+    isDirectory: (path) =>
+      run(path, 'inspect', () => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false),
     list: (path) => run(path, 'list', () => readdirSync(path).sort()),
     makeDirectory: (path) => run(path, 'make directory', () => makeDirectories(path, privateDirectory)),
     remove: (path) => run(path, 'remove', () => retryWhileInUse(() => remove(path))),

@@ -154,7 +154,7 @@ function listenError(error: Error, { host, port }: { host: string; port: number 
 function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): Connection {
   const holder = accepted as unknown as { _handle: object | null };
   const handle = holder._handle;
-  if (handle === null || handle === undefined) return fromStream(accepted);
+  if (handle === null || handle === undefined) return fromStream(accepted, buffers, onReceive);
   holder._handle = null;
   accepted.destroy();
   const { onread, deliverTo } = receiving(buffers, onReceive);
@@ -167,9 +167,12 @@ function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): 
   return connection;
 }
 
-function fromStream(accepted: Socket): Connection {
+function fromStream(accepted: Socket, _buffers: BufferSource, onReceive: () => void): Connection {
   const connection = new NodeConnection(accepted);
-  accepted.on('data', (chunk: Buffer) => connection.receive(chunk));
+  accepted.on('data', (chunk: Buffer) => {
+    onReceive();
+    connection.receive(chunk);
+  });
   accepted.resume();
   return connection;
 }
