@@ -17,6 +17,7 @@ test('a decoder that fails reports the reason and shows the bytes as hex', () =>
   expect(decodeAs(Uint8Array.of(0xff), 'text').problem).toBe('not UTF-8 text');
   expect(decodeAs(bytes('{a}'), 'json').problem).toContain('JSON');
   expect(prettyPrintIfJson('{"a":')).toBe('{"a":');
+  expect(prettyPrintIfJson('\\u0041')).toBe('\\u0041');
 });
 
 test('decodes Windows-1252 and UTF-16 when selected', () => {

@@ -134,11 +134,11 @@ function framedJson(bytes: Uint8Array, isCut: boolean): DecodeResult | null {
 }
 
 /**
- * Indents JSON without changing numbers or key order. Other text is not indented. In both cases, `\uXXXX` escapes of
- * readable characters are replaced by those characters.
+ * Indents JSON without changing numbers or key order, and replaces `\uXXXX` escapes of readable characters by those
+ * characters. Other text is returned unchanged.
  */
 export function prettyPrintIfJson(text: string): string {
-  return unescapeUnicode(indentJson(text));
+  return isJson(text) ? unescapeUnicode(indentJson(text)) : text;
 }
 
 function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): DecodeResult {

@@ -32,3 +32,8 @@ test('rejects deep nesting but accepts long strings', () => {
   const long = JSON.stringify('\\"x'.repeat(500_000));
   expect(printJson(parseJson(long))).toBe(long);
 });
+
+test('does not change text that looks like an escape after an escaped backslash', () => {
+  const text = String.raw`"[\\u0000-\\u001f] \\\u001F"`;
+  expect(printJson(parseJson(text))).toBe(text);
+});

@@ -190,5 +190,9 @@ function isList(value: object): value is readonly PrintableJson[] {
 
 /** Quotes a JSON string. Control characters are escaped with upper-case hex digits, as Java's JSON library does. */
 function quoted(text: string): string {
-  return JSON.stringify(text).replace(/\\u00[01][0-9a-f]/g, (code) => `\\u${code.slice(2).toUpperCase()}`);
+  // Match escaped backslashes too, so that the second backslash is not mistaken for the start of an escape.
+  return JSON.stringify(text).replace(
+    /\\\\|\\u00[01][0-9a-f]/g,
+    (code) => code.slice(0, 2) + code.slice(2).toUpperCase(),
+  );
 }

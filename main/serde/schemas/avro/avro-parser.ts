@@ -148,7 +148,7 @@ export class AvroParser {
     const names = new Set<string>();
     for (const [index, branch] of branches.entries()) {
       if (branch.kind === 'union') throw new InvalidSchema('a union must not hold another union directly');
-      const name = nameInUnion(branch, schema[index]);
+      const name = nameInUnion(branch, schema[index] ?? null, this.#rules.isNew ? space : null);
       if (names.has(name) && this.#rules.isLenient !== true) throw new InvalidSchema(`${name} is in a union twice`);
       names.add(name);
     }
@@ -290,11 +290,14 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
 
 /**
  * Returns the name that must be unique within a union. As in Avro's Java library, this is the name of a named type, and
- * otherwise the kind of type, such as "array".
+ * otherwise the kind of type, such as "array". `space` is the namespace in which references are resolved. If it is
+ * null, references are compared as written, so that a schema that is already registered remains valid.
  */
-function nameInUnion(branch: AvroType, schema: Json | undefined): string {
-  if (branch.kind === 'reference') return String(schema);
-  return 'name' in branch ? fullName(branch.name) : branch.kind;
+function nameInUnion(branch: AvroType, schema: Json, space: string | null): string {
+  if (branch.kind !== 'reference') return 'name' in branch ? fullName(branch.name) : branch.kind;
+  if (space === null) return typeof schema === 'string' ? schema : printJson(schema);
+  if (isObject(schema)) return nameInUnion(branch, schema.get('type') ?? null, space);
+  return fullName(parseAvroName(String(schema), space));
 }
 
 function checkDefaults(type: AvroType, seen: Set<AvroType>): void {

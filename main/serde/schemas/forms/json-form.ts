@@ -1,7 +1,7 @@
 // Builds the input form description for a JSON Schema. Keywords that a form cannot show (if, not, patternProperties)
 // still apply during validation. Pure.
 
-import { isArray, isObject, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
+import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../json/json-parts.ts';
 import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
@@ -63,7 +63,9 @@ function formOf(schema: Json, root: Json, workDone: WorkDone = { steps: 0, optio
       const format = merged.get('format');
       const hasFormat = typeof format === 'string';
       const words = `${hasFormat ? format : 'string'}${limits(merged, 'minLength', 'maxLength')}`;
-      return { kind: 'text', words, isFree: !hasFormat && !merged.has('pattern') };
+      const minLength = merged.get('minLength');
+      const needsText = minLength instanceof JsonNumber && Number(minLength.text) > 0;
+      return { kind: 'text', words, isFree: !hasFormat && !merged.has('pattern') && !needsText };
     }
     default:
       return { kind: 'any', words: 'any JSON' };

@@ -162,3 +162,11 @@ test("the Avro encoder accepts a form's initial value once the required fields a
   const bytes = createMessageWriter(avro).writing(null).write(value);
   expect(Buffer.from(bytes).toString('hex')).toBe('828080808080802000' + '020a' + '00' + '020e' + '00' + '00');
 });
+
+test.each([
+  [0, true],
+  [1, false],
+])('offers the empty string for a JSON string with minLength %i: %s', (minLength, isFree) => {
+  const form = buildFormForSchema({ kind: 'JSON', text: JSON.stringify({ type: 'string', minLength }) }, null);
+  expect(form).toMatchObject({ kind: 'text', isFree });
+});

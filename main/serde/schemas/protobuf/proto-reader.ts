@@ -52,11 +52,14 @@ export class ProtoReader {
 
   /**
    * Decodes a message's fields up to the end of the input. If the message is a proto2 group, `group` is its field
-   * number, and decoding stops at the group's end tag.
+   * number, and decoding stops at the group's end tag. `earlier` is the value of an earlier occurrence of the same
+   * field, into which Protobuf merges this one. Well-known types are replaced instead, because their earlier value has
+   * already been converted to its JSON form.
    */
-  #message(reader: ByteReader, type: MessageType, group: number | null = null): unknown {
+  #message(reader: ByteReader, type: MessageType, group: number | null = null, earlier?: unknown): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
-    const result = new DecodedProtoMessage(this.#defaultsOf(type));
+    const isMerged = earlier instanceof DecodedProtoMessage && !hasSpecialJsonForm(type);
+    const result = isMerged ? earlier : new DecodedProtoMessage(this.#defaultsOf(type));
     while (group !== null || reader.left > 0) {
       const [number, wire] = readTag(reader);
       if (wire === groupWireTypes.end && number === group) break;
@@ -65,6 +68,7 @@ export class ProtoReader {
         append(result, `unknown ${number}`, readUnknownField(reader, [number, wire]));
         continue;
       }
+      if (field.oneof !== null && result.size > 0) clearOtherOneofMembers(result, type, field);
       reader.within(field.name, () => this.#field(reader, field, wire, result));
     }
     return this.#toJsonForm(type.fullName, result);
@@ -84,19 +88,18 @@ export class ProtoReader {
       while (inner.left > 0) append(result, name, this.#value(inner, type));
       return;
     }
-    const value = this.#single(reader, field, wire);
-    if (isRepeated) append(result, name, value);
-    else result.set(name, value);
+    if (isRepeated) append(result, name, this.#single(reader, field, wire));
+    else result.set(name, this.#single(reader, field, wire, result.get(name)));
   }
 
   /**
    * Decodes one value of a field. Any message field may be encoded as a group, because the schemas that Python clients
    * register do not distinguish groups from messages.
    */
-  #single(reader: ByteReader, { number, type }: MessageField, wire: number): unknown {
-    if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number);
+  #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
+    if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number, earlier);
     expectWire(reader, type, wire);
-    return this.#value(reader, type);
+    return this.#value(reader, type, earlier);
   }
 
   #entry(reader: ByteReader, mapKey: ScalarName, type: ValueType, wire: number): readonly [string, unknown] {
@@ -109,6 +112,10 @@ export class ProtoReader {
     let value = this.#defaultOf(type);
     while (entry.left > 0) {
       const [number, inner] = readTag(entry);
+      if (number > 2) {
+        readUnknownField(entry, [number, inner]);
+        continue;
+      }
       const part = number === 1 ? keyType : type;
       expectWire(entry, part, inner);
       if (number === 1) key = this.#value(entry, part);
@@ -117,7 +124,7 @@ export class ProtoReader {
     return [String(key), value];
   }
 
-  #value(reader: ByteReader, type: ValueType): unknown {
+  #value(reader: ByteReader, type: ValueType, earlier?: unknown): unknown {
     switch (type.kind) {
       case 'scalar':
         return scalars[type.name](reader);
@@ -128,7 +135,7 @@ export class ProtoReader {
       case 'message': {
         const inner = new ByteReader(readLengthDelimited(reader));
         inner.path.push(...reader.path);
-        const message = this.#message(inner, type);
+        const message = this.#message(inner, type, null, earlier);
         return (message instanceof Map ? findConnectTextConverter(type)?.read(message) : null) ?? message;
       }
     }
@@ -212,6 +219,13 @@ export class ProtoReader {
       if (!(error instanceof SchemaProblem)) throw error;
       return fields;
     }
+  }
+}
+
+/** If several members of a oneof are encoded, only the last one counts. */
+function clearOtherOneofMembers(result: DecodedObject, type: MessageType, member: MessageField): void {
+  for (const field of type.fields.values()) {
+    if (field.oneof === member.oneof && field !== member) result.delete(field.name);
   }
 }
 

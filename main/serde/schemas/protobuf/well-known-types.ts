@@ -19,8 +19,8 @@ export const wellKnownMessages: readonly string[] = [
   ),
   ...named(
     'google.type',
-    `CalendarPeriod Color Date DateTime TimeZone Decimal Expr Fraction Interval LatLng LocalizedText Money PhoneNumber
-    PostalAddress Quaternion TimeOfDay`,
+    `Color Date DateTime TimeZone Decimal Expr Fraction Interval LatLng LocalizedText Money PhoneNumber
+    PhoneNumber.ShortCode PostalAddress Quaternion TimeOfDay`,
   ),
   'confluent.Meta',
   'confluent.type.Decimal',
@@ -37,6 +37,7 @@ export const wellKnownEnums: readonly string[] = [
     FeatureSet.ProtoLimitsFeature.EnforceProtoLimits GeneratedCodeInfo.Annotation.Semantic Edition SymbolVisibility
     NullValue Field.Kind Field.Cardinality Syntax`,
   ),
+  'google.type.CalendarPeriod',
   'google.type.DayOfWeek',
   'google.type.Month',
 ];
