@@ -72,18 +72,26 @@ function bodyOf(response: Buffer, url: URL): string {
     throw new NetworkError('refused', `${url.host} returned ${code ?? 'a response that is not HTTP'}`);
   const body = response.subarray(headEnd + 4);
   const isChunked = headers.some((each) => /^transfer-encoding:.*chunked/i.test(each));
-  return (isChunked ? decodeChunked(body) : body).toString('utf8');
+  const declaredBytes = Number(headers.find((each) => /^content-length:/i.test(each))?.split(':')[1] ?? 0);
+  const content = isChunked ? decodeChunked(body) : body;
+  if (content === null || (!isChunked && body.length < declaredBytes)) {
+    throw new NetworkError('refused', `${url.host} returned an incomplete response`);
+  }
+  return content.toString('utf8');
 }
 
-/** Decodes a chunked body, in which each chunk is preceded by its length in hexadecimal. */
-function decodeChunked(body: Buffer): Buffer {
+/**
+ * Decodes a chunked body, in which each chunk is preceded by its length in hexadecimal. Returns null if the body does
+ * not reach the empty chunk that ends it.
+ */
+function decodeChunked(body: Buffer): Buffer | null {
   const parts: Buffer[] = [];
-  for (let at = 0; at < body.length;) {
+  for (let at = 0; ;) {
     const lineEnd = body.indexOf('\r\n', at);
     const length = lineEnd < 0 ? NaN : parseInt(body.toString('latin1', at, lineEnd), 16);
-    if (!(length > 0)) break;
+    if (length === 0) return Buffer.concat(parts);
+    if (!(length > 0)) return null;
     parts.push(body.subarray(lineEnd + 2, lineEnd + 2 + length));
     at = lineEnd + 2 + length + 2;
   }
-  return Buffer.concat(parts);
 }
