@@ -169,7 +169,8 @@ describe('FaultyDisk when full', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123'), 0);
     setFaults({ freeBytes: 2 });
-    expect(() => file.write(bytes('abcd'), 4)).toThrow(code('no-space'));
+    const message: unknown = expect.stringContaining('for all of 4 bytes');
+    expect(() => file.write(bytes('abcd'), 4)).toThrow(expect.objectContaining({ code: 'no-space', message }));
     expect(text('log')).toBe('0123ab');
     expect(() => file.writeAll([bytes('x')], 6)).toThrow(code('no-space'));
     expect(() => disk.open(at('other'), 'create')).toThrow(code('no-space'));

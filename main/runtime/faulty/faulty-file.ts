@@ -118,12 +118,13 @@ export class FaultyFile implements File {
   }
 
   /** Writes the part that fits and then fails, like a real disk that fills up during a write. */
-  #writePart(sources: readonly Uint8Array[], position: number, length: number): never {
-    this.#base.write(Buffer.concat(sources).subarray(0, length), position);
+  #writePart(sources: readonly Uint8Array[], position: number, fitting: number): never {
+    const bytes = Buffer.concat(sources);
+    this.#base.write(bytes.subarray(0, fitting), position);
     throw new DiskError(
       'no-space',
       this.path,
-      `${this.path}: no space left on the disk for all of ${length} bytes (injected disk fault)`,
+      `${this.path}: no space left on the disk for all of ${bytes.length} bytes (injected disk fault)`,
     );
   }
 
