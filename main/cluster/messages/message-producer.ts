@@ -11,7 +11,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import { type MessageOutputs, type ProducedRecord, perRecordErrorCodes } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
-import { ambiguousProduceErrors, producerSequenceErrorCodes } from '../../wire/protocol/produce-errors.ts';
+import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol/produce-errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
@@ -190,7 +190,7 @@ export class MessageProducer {
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
-      mayBeWritten ||= attempt.kind === 'lost' || ambiguousProduceErrors.has(code);
+      mayBeWritten ||= attempt.kind === 'lost' || mayHaveAppended(code, result?.baseOffset ?? -1);
       const isProducerIdUnknown = identity !== null && producerSequenceErrorCodes.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
       // If the batch may have been written, retry only with a producer id and sequence number, so that the broker

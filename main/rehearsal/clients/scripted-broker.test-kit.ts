@@ -22,6 +22,8 @@ export type ScriptedBrokerOptions = {
   /** The ids of the brokers that metadata responses list, each with the address from {@link addressOf}. */
   readonly nodes: readonly number[];
   readonly script?: BatchScript;
+  /** If true, a batch for which the script returns an error is appended first, as when an acks=all wait fails. */
+  readonly failsAfterAppend?: boolean;
   /** The broker reports the topic as unknown until this time. */
   readonly learnsTopicAtMs?: number;
   readonly leader?: () => { readonly leaderId: number; readonly leaderEpoch: number };
@@ -76,8 +78,9 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
           const batch = read(index, records as Buffer, world.nowMs);
           arrived.push(batch);
           const errorCode = script(arrived.length - 1, batch);
-          if (errorCode === null) log.push(batch);
-          return { index, errorCode: errorCode ?? ErrorCode.NONE, baseOffset: errorCode === null ? 100 : -1 };
+          const isAppended = errorCode === null || options.failsAfterAppend === true;
+          if (isAppended) log.push(batch);
+          return { index, errorCode: errorCode ?? ErrorCode.NONE, baseOffset: isAppended ? 100 : -1 };
         });
         return request.acks === 0 ? null : { responses: [{ topicId, name: 'orders', partitionResponses }] };
       }),

@@ -3,11 +3,25 @@
 import { ErrorCode } from './errors.ts';
 
 /** The errors after which Highwater's producers assume that the leader may have appended the batch. */
-export const ambiguousProduceErrors: ReadonlySet<number> = new Set([
+const ambiguousProduceErrors: ReadonlySet<number> = new Set([
   ErrorCode.REQUEST_TIMED_OUT,
   ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
   ErrorCode.UNKNOWN_SERVER_ERROR,
 ]);
+
+/**
+ * The errors that a broker returns both before the append and after it, when it stops leading the partition while an
+ * acks=all request waits for the followers.
+ */
+const leadershipErrors: ReadonlySet<number> = new Set([
+  ErrorCode.NOT_LEADER_OR_FOLLOWER,
+  ErrorCode.KAFKA_STORAGE_ERROR,
+]);
+
+/** Whether a failed batch may be in the log. A broker that rejects a batch before the append returns base offset -1. */
+export function mayHaveAppended(errorCode: number, baseOffset: number): boolean {
+  return ambiguousProduceErrors.has(errorCode) || (leadershipErrors.has(errorCode) && baseOffset >= 0);
+}
 
 export const producerSequenceErrorCodes: ReadonlySet<number> = new Set([
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,

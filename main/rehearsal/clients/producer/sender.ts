@@ -7,7 +7,7 @@ import { findTopicInResponse } from '../../../cluster/client/topic-in-response.t
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
-import { ambiguousProduceErrors, producerSequenceErrorCodes } from '../../../wire/protocol/produce-errors.ts';
+import { mayHaveAppended, producerSequenceErrorCodes } from '../../../wire/protocol/produce-errors.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderDiscoveryTracker, type LeaderDiscoveryEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
@@ -281,6 +281,7 @@ export class Sender {
         const { leaderId, leaderEpoch } = part.currentLeader;
         this.#client.noteLeader(queue.topic, queue.partition, { leader: leaderId, leaderEpoch });
       }
+      if (mayHaveAppended(errorCode, part?.baseOffset ?? -1)) batch.mayBeWritten = true;
       this.#onError(queue, batch, errorCode, part?.errorMessage ?? null);
     }
     this.#accumulator.wake();
@@ -324,7 +325,6 @@ export class Sender {
 
   #onError(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string | null): void {
     if (batch.isSettled) return;
-    if (ambiguousProduceErrors.has(errorCode)) batch.mayBeWritten = true;
     if (invalidatesMetadata(errorCode)) this.#metadata.noteStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
