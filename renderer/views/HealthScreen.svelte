@@ -79,7 +79,9 @@
   <main aria-busy={shown.value === null && shown.refusal === null}>
     <PageHead title="Health">
       {#snippet facts()}
-        {#if report !== null}<span>{countFindings(report.findings)}</span>{/if}
+        {#if report !== null}<span
+            >{health.isOutdated(health.check) ? 'findings out of date' : countFindings(report.findings)}</span
+          >{/if}
         {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
@@ -124,7 +126,7 @@
       {:else if tab === 'not-checked'}
         <NotCheckedTab {report} />
       {:else}
-        <FindingsTab {report} />
+        <FindingsTab {report} {isOutdated} onrecheck={health.check.loading ? null : checkAgain} />
       {/if}
     </Tabs>
   </main>

@@ -3,12 +3,20 @@
   import { checkNames, findingLevels, type CheckReport } from '../../../main/contract/findings.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import FindingDetails from './FindingDetails.svelte';
   import { findingLevelStyles } from './health-styles.ts';
 
-  const { report }: { report: CheckReport } = $props();
+  type Props = {
+    report: CheckReport;
+    /** Whether the cluster has changed since the check. An outdated report must not look like a current pass. */
+    isOutdated: boolean;
+    /** Runs the check again. Null while a check is in progress. */
+    onrecheck: (() => void) | null;
+  };
+  const { report, isOutdated, onrecheck }: Props = $props();
   const { router } = getPage();
 
   const { findings, notChecked, passed } = $derived(report);
@@ -17,20 +25,30 @@
 </script>
 
 {#snippet coverage()}
-  {plural(passed.length, 'check')} passed.
+  {plural(passed.length, 'check')} passed{isOutdated ? ' before the cluster changed' : ''}.
   {#if notChecked.length > 0}
     <a href={router.href('health', [], { tab: 'not-checked' })}>{plural(incomplete, 'check')} could not be completed.</a
     >
   {/if}
 {/snippet}
 
-{#if selected === undefined}
+{#if selected === undefined && isOutdated}
+  <EmptyState title="This result is out of date">
+    The last check had no findings, but brokers, partitions or groups have changed since then.
+    {#snippet actions()}
+      <Button look="primary" disabled={onrecheck === null} onclick={() => onrecheck?.()}>Run a new check</Button>
+    {/snippet}
+  </EmptyState>
+{:else if selected === undefined}
   <EmptyState title={notChecked.length === 0 ? 'No findings' : 'No findings in what could be checked'}>
     {@render coverage()}
   </EmptyState>
 {:else}
   <div class="findings">
     <nav aria-label="Findings">
+      {#if isOutdated}
+        <p class="outdated"><strong>Out of date.</strong> These findings are from before the cluster changed.</p>
+      {/if}
       {#each findingLevels as level (level)}
         {@const { label, shape, tone } = findingLevelStyles[level]}
         {@const ofLevel = findings.filter((finding) => finding.level === level)}
@@ -104,6 +122,10 @@
     font-size: var(--size-caption);
     line-height: 14px;
     color: var(--text-2);
+  }
+  .outdated {
+    padding: 12px 16px;
+    background: var(--degraded-soft);
   }
   .coverage {
     margin-top: 8px;
