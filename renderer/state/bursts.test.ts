@@ -138,3 +138,13 @@ test('describeLatestEvent describes a fault without mentioning the time since th
     describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
   ).toBe('Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.');
 });
+
+test('describeLatestEvent gives the length of a write outage only if it differs from the time since the fault', () => {
+  const sentenceFor = (unavailableMs: number) =>
+    describeLatestEvent([
+      testEvent(0, 0, killed),
+      testEvent(1, 1_110, { kind: 'client.recovered', client: 'producer', unavailableMs }),
+    ])?.sentence;
+  expect(sentenceFor(1_100)).toBe('Writes resumed 1.1 s after broker 2 was killed.');
+  expect(sentenceFor(405)).toBe('Writes resumed 1.1 s after broker 2 was killed. They were blocked for 405 ms.');
+});

@@ -43,5 +43,10 @@ function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: rea
   if (finder.isFault(event.entry)) return sentence;
   const since = msSinceFault(fault, event);
   if (fault === null || since === null) return sentence;
-  return `${sentence.replace(/\.$/, '')}, ${formatDuration(since)} after ${describeFaultAsClause(fault.entry)}.`;
+  const delay = formatDuration(since);
+  const afterFault = `${delay} after ${describeFaultAsClause(fault.entry)}`;
+  if (event.entry.kind !== 'client.recovered') return `${sentence.replace(/\.$/, '')}, ${afterFault}.`;
+  // This event's own sentence already ends with a duration, which usually equals the time since the fault.
+  const outage = formatDuration(event.entry.unavailableMs);
+  return `Writes resumed ${afterFault}.${outage === delay ? '' : ` They were blocked for ${outage}.`}`;
 }
