@@ -21,6 +21,7 @@ const notConfirmed = {
 export class ProductionGuard {
   question = $state.raw<ProductionConfirmation | null>(null);
   readonly #guardedName: () => string | null;
+  #latestConfirmation = 0;
 
   /** `guardedName` returns the name of the displayed cluster if it needs confirmations, otherwise null. */
   constructor(guardedName: () => string | null) {
@@ -45,11 +46,13 @@ export class ProductionGuard {
   }
 
   async #confirm(cluster: string, endpoint: string, input: unknown): Promise<void> {
+    const number = ++this.#latestConfirmation;
     this.question?.answer(false);
     const isConfirmed = await new Promise<boolean>((resolve) => {
       this.question = { cluster, endpoint, input, answer: resolve };
     });
-    this.question = null;
+    // If a newer request replaced this one, the dialog now belongs to that request and must stay open.
+    if (number === this.#latestConfirmation) this.question = null;
     if (!isConfirmed) throw new RequestRefused(notConfirmed);
   }
 }
