@@ -11,6 +11,7 @@
     type ListenerLimit,
     listenerLimits,
     nonControllerListenerNames,
+    planLimitChanges,
   } from './listener-limits.ts';
 
   type Props = {
@@ -33,27 +34,30 @@
     const value = configOf(limit)?.value ?? null;
     return value === null ? null : Number(value);
   };
+  const isSetForAll = $derived(
+    configOf('connections')?.source === 'cluster' || configOf('newPerSecond')?.source === 'cluster',
+  );
   $effect(() => {
     if (open && listener === '') listener = listeners[0] ?? '';
   });
   $effect(() => {
     if (!open) return;
     values = { connections: valueOf('connections'), newPerSecond: valueOf('newPerSecond') };
-    forAll = configOf('connections')?.source === 'cluster' || configOf('newPerSecond')?.source === 'cluster';
+    forAll = isSetForAll;
   });
 
   async function save(): Promise<void> {
-    const target = forAll ? null : brokerId;
-    for (const limit of ['connections', 'newPerSecond'] as const) {
-      const value = values[limit];
-      if (value === valueOf(limit)) continue;
-      const change = {
-        brokerId: target,
-        name: listenerLimitConfigName(listener, limit),
-        value: value === null ? null : `${value}`,
-      };
+    // Plan both limits first, because the form can be edited while a request is in flight.
+    const scope = { brokerId, forAllBrokers: forAll, isScopeChanged: forAll !== isSetForAll };
+    const changes = (['connections', 'newPerSecond'] as const).flatMap((limit) => {
+      const name = listenerLimitConfigName(listener, limit);
+      return planLimitChanges(configOf(limit), { ...scope, value: values[limit] }).map((change) => ({
+        ...change,
+        name,
+      }));
+    });
+    for (const change of changes)
       await cluster.bridge.request('broker.alterConfig', { ...change, validateOnly: false });
-    }
     notices.done(`The limits of listener ${listener} apply to new connections from now on.`);
     open = false;
     await onsaved();

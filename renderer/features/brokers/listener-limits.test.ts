@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
-import { listenerLimitConfigName, nonControllerListenerNames } from './listener-limits.ts';
+import { listenerLimitConfigName, nonControllerListenerNames, planLimitChanges } from './listener-limits.ts';
 
 const config = (name: string, value: string) => ({ name, value }) as ConfigView;
 
@@ -12,4 +12,19 @@ test('finds the non-controller listeners and builds their Kafka config names', (
   expect(nonControllerListenerNames(configs)).toEqual(['INTERNAL', 'PUBLIC']);
   expect(nonControllerListenerNames([])).toEqual([]);
   expect(listenerLimitConfigName('PUBLIC', 'newPerSecond')).toBe('listener.name.public.max.connection.creation.rate');
+});
+
+test('saves a limit whose value or scope changed, and deletes a broker value that would hide the default', () => {
+  const onBroker: ConfigView = { ...config('limit', '10'), source: 'broker' };
+  const onCluster: ConfigView = { ...onBroker, source: 'cluster' };
+  const edit = { brokerId: 1, value: 10, forAllBrokers: false, isScopeChanged: false };
+  expect(planLimitChanges(onBroker, edit)).toEqual([]);
+  expect(planLimitChanges(onBroker, { ...edit, value: null })).toEqual([{ brokerId: 1, value: null }]);
+  expect(planLimitChanges(onCluster, { ...edit, isScopeChanged: true })).toEqual([{ brokerId: 1, value: '10' }]);
+  const forAll = { ...edit, forAllBrokers: true, isScopeChanged: true };
+  expect(planLimitChanges(onBroker, forAll)).toEqual([
+    { brokerId: null, value: '10' },
+    { brokerId: 1, value: null },
+  ]);
+  expect(planLimitChanges(undefined, { ...forAll, value: null })).toEqual([]);
 });

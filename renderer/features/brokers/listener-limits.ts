@@ -24,3 +24,26 @@ export function nonControllerListenerNames(configs: readonly ConfigView[]): read
     .map((each) => each.trim().split('://')[0] ?? '')
     .filter((name) => name !== '' && !controllers.includes(name));
 }
+
+type LimitChange = { readonly brokerId: number | null; readonly value: string | null };
+
+type LimitEdit = {
+  readonly brokerId: number;
+  /** The new limit, or null for no limit. */
+  readonly value: number | null;
+  readonly forAllBrokers: boolean;
+  /** Whether the user switched between this broker and all brokers. */
+  readonly isScopeChanged: boolean;
+};
+
+/** Returns the config changes that save one limit, in order. A null `brokerId` means the cluster-wide default. */
+export function planLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
+  const { brokerId, forAllBrokers, isScopeChanged } = edit;
+  const value = edit.value === null ? null : `${edit.value}`;
+  const isSameValue = value === (current?.value ?? null);
+  if (isSameValue && (value === null || !isScopeChanged)) return [];
+  if (!forAllBrokers) return [{ brokerId, value }];
+  // The broker's own value takes precedence over the cluster-wide default, so it must be deleted.
+  const deletion = current?.source === 'broker' ? [{ brokerId, value: null }] : [];
+  return [{ brokerId: null, value }, ...deletion];
+}
