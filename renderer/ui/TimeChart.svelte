@@ -112,9 +112,9 @@
   const colourOf = (role: string): string =>
     getComputedStyle(document.documentElement).getPropertyValue(`--${role}`).trim();
 
-  /** Returns the range of the elapsed-time axis in seconds. An axis that starts at 0 spans at least one second. */
+  /** Returns the range of the elapsed-time axis in seconds. */
   function elapsedRange(): [number, number] {
-    return [fromMs / 1000, Math.max(fromMs === 0 ? 1 : 0, (elapsedMs ?? 0) / 1000)];
+    return [fromMs / 1000, (elapsedMs ?? 0) / 1000];
   }
 
   /** The window starts at one minute and grows with the data, so that a short series is not squeezed into a corner. */

@@ -27,20 +27,15 @@
   let width = $state(800);
   const room = $derived(Math.max(100, width - labelWidth - 12));
   const height = $derived(lanes.length * laneHeight + 22);
-  /**
-   * An axis that starts at 0 spans at least one second. Otherwise it would rescale rapidly during the first second of a
-   * live run.
-   */
-  const endMs = $derived(fromMs === 0 ? Math.max(1000, toMs) : toMs);
-  const scale = $derived(room / (endMs - fromMs));
-  const x = (time: number): number => labelWidth + (Math.min(Math.max(time, fromMs), endMs) - fromMs) * scale;
-  const isShown = (time: number): boolean => time >= fromMs && time <= endMs;
+  const scale = $derived(room / (toMs - fromMs));
+  const x = (time: number): number => labelWidth + (Math.min(Math.max(time, fromMs), toMs) - fromMs) * scale;
+  const isShown = (time: number): boolean => time >= fromMs && time <= toMs;
   /** Candidate tick intervals, in milliseconds so that sub-second ranges also get round ticks. */
   const steps = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000];
   const ticks = $derived.by(() => {
-    const step = steps.find((each) => ((endMs - fromMs) / each) * 60 <= room) ?? 120_000;
+    const step = steps.find((each) => ((toMs - fromMs) / each) * 60 <= room) ?? 120_000;
     const first = Math.ceil(fromMs / step);
-    return Array.from({ length: Math.floor(endMs / step) - first + 1 }, (_, index) => ((first + index) * step) / 1000);
+    return Array.from({ length: Math.floor(toMs / step) - first + 1 }, (_, index) => ((first + index) * step) / 1000);
   });
   const colour = (tone: LaneTone): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
   const letterWidth = 6;
@@ -65,7 +60,7 @@
     {/each}
     {#each lanes as lane, row (lane.id)}
       {@const top = row * laneHeight}
-      {@const spans = lane.spans.filter((span) => span.fromMs <= endMs && (span.toMs ?? endMs) >= fromMs)}
+      {@const spans = lane.spans.filter((span) => span.fromMs <= toMs && (span.toMs ?? toMs) >= fromMs)}
       {@const marks = lane.marks.filter((mark) => isShown(mark.atMs))}
       {@const markPositions = marks.map((mark) => x(mark.atMs))}
       <text class="label" x="0" y={top + 16}
@@ -73,7 +68,7 @@
       >
       <line class="axis" x1={labelWidth} x2={width - 12} y1={top + 12} y2={top + 12} />
       {#each spans as span, index (index)}
-        {@const length = Math.max(2, x(span.toMs ?? endMs) - x(span.fromMs))}
+        {@const length = Math.max(2, x(span.toMs ?? toMs) - x(span.fromMs))}
         <rect
           class={span.tone}
           style:--tone={colour(span.tone)}
@@ -92,7 +87,7 @@
         </g>
       {/each}
       {#each spans as span, index (index)}
-        {@const label = placeBarLabel(span.label, x(span.fromMs), x(span.toMs ?? endMs), markPositions)}
+        {@const label = placeBarLabel(span.label, x(span.fromMs), x(span.toMs ?? toMs), markPositions)}
         {#if label.text !== ''}
           <text class="bar-label" style:--tone={colour(span.tone)} x={label.x} y={top + 16}>{label.text}</text>
         {/if}

@@ -14,6 +14,7 @@
   import Lanes from './Lanes.svelte';
   import RunCharts from './RunCharts.svelte';
   import StepList from './StepList.svelte';
+  import { axisLengthMs } from './time-axis.ts';
 
   const { run }: { run: DrillProgress } = $props();
   const { cluster, router } = getPage();
@@ -58,8 +59,8 @@
   <div class="right" tabindex="0" role="region" aria-label="The run">
     {#if run.isOnOwnCluster}<p class="elsewhere">It runs on a cluster of its own, which is removed afterwards.</p>{/if}
     <DrillStage {run} cluster={shown} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
-    <Lanes {lanes} toMs={run.elapsedMs} atMs={null} />
-    <RunCharts samples={run.samples} toMs={run.elapsedMs} />
+    <Lanes {lanes} toMs={axisLengthMs(run.elapsedMs)} atMs={null} />
+    <RunCharts samples={run.samples} toMs={axisLengthMs(run.elapsedMs)} />
   </div>
 </div>
 

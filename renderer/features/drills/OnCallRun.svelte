@@ -23,6 +23,7 @@
   import RunCharts from './RunCharts.svelte';
   import ChoiceForm from '../incidents/ChoiceForm.svelte';
   import CloseIncidentDialog from '../incidents/CloseIncidentDialog.svelte';
+  import { axisLengthMs } from './time-axis.ts';
 
   const { run, onCall }: { run: DrillProgress; onCall: OnCallView } = $props();
   const { actions, router } = getPage();
@@ -40,7 +41,7 @@
     const shown = samples.filter(({ atMs }) => atMs >= fromMs);
     return {
       samples: shown.map((sample) => ({ ...sample, atMs: sample.atMs - fromMs })),
-      toMs: Math.min(elapsedMs, shownMs),
+      toMs: axisLengthMs(Math.min(elapsedMs, shownMs)),
     };
   });
   const clientLogLines = $derived(

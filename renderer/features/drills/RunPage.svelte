@@ -36,7 +36,7 @@
   import NextDrill from './NextDrill.svelte';
   import RunCharts from './RunCharts.svelte';
   import StepList from './StepList.svelte';
-  import { panTimeWindow, type TimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
+  import { panTimeWindow, type TimeWindow, parseTimeWindow, zoomTimeWindow, axisLengthMs } from './time-axis.ts';
   import VerdictDetails from './VerdictDetails.svelte';
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
@@ -81,7 +81,7 @@
   );
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
-  const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
+  const lengthMs = $derived(axisLengthMs(Math.max(run?.elapsedMs ?? 0, other?.elapsedMs ?? 0)));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
   const startingStep = $derived(
     run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaitStep(step)),

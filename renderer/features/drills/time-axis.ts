@@ -42,3 +42,8 @@ function within(fromMs: number, widthMs: number, lengthMs: number): TimeWindow {
   const begin = Math.round(Math.min(Math.max(0, fromMs), lengthMs - widthMs));
   return { fromMs: begin, toMs: Math.round(begin + widthMs) };
 }
+
+/** Returns the length of a run's axis. It is at least one second, so that it does not rescale rapidly as a run starts. */
+export function axisLengthMs(elapsedMs: number): number {
+  return Math.max(1000, elapsedMs);
+}

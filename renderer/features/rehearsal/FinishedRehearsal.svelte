@@ -7,6 +7,7 @@
   import RunCharts from '../drills/RunCharts.svelte';
   import StepList from '../drills/StepList.svelte';
   import VerdictHead from '../drills/VerdictHead.svelte';
+  import { axisLengthMs } from '../drills/time-axis.ts';
   import Replay from '../stage/Replay.svelte';
   import OutcomeTable from './OutcomeTable.svelte';
 
@@ -29,7 +30,7 @@
     samples={run.samples}
     gaps={run.verdict?.gaps ?? null}
     shows={(kind) => kind === 'writes' || kind === 'reads'}
-    toMs={run.elapsedMs}
+    toMs={axisLengthMs(run.elapsedMs)}
     {atMs}
     {onseek}
   />
