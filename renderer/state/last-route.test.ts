@@ -24,3 +24,9 @@ test('a route is not reopened if its cluster no longer exists or is no longer th
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });
+
+test('the source filter of the Events screen is reopened, but the text of an opened file is not', () => {
+  expect(reopened('#/events?source=broker-1')).toBe('#/events?source=broker-1');
+  expect(reopened('#/drills?source=steps')).toBe('#/drills');
+  expect(reopened('#/workspaces?projectFile=highwater.yaml&source=topics')).toBe('#/workspaces');
+});

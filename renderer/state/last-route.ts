@@ -24,7 +24,10 @@ const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
   const bare = writeRoute({ ...route, path: [], query: {} });
-  const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => !transientParameters.has(name)));
+  // On the Events screen, `source` is a filter and not a file's text.
+  const isRemembered = (name: string): boolean =>
+    !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
+  const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));
   const full = writeRoute({ ...route, query });
   // Drop the path and query of an oversized URL and of the Messages screen. The Messages screen restores its own query,
   // because it must not restore a filter expression that the user never confirmed.

@@ -5,7 +5,7 @@ import { shiftToSelectedZone } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
 export function formatDateTimeSeconds(wallMs: number): string {
-  return formatDateTime(wallMs).slice(0, -'.000'.length);
+  return formatDateTime(wallMs).replace(/\.\d{3}$/, '');
 }
 
 /** Formats the time of day to the second, adding the date if it is not today. */

@@ -24,7 +24,7 @@ import { predictBrokerLossImpact } from './blast-radius.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { buildFaultMenu } from './fault-menu.ts';
+import { buildFaultMenu, failRequestsLabel } from './fault-menu.ts';
 
 const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
   kill: Skull,
@@ -79,4 +79,10 @@ export function buildBrokerMenu(
     moveReplicasItem,
     removal,
   ];
+}
+
+/** Adds the broker to a menu item's label, for a menu that is not only about that broker. */
+export function labelWithBroker(label: string, brokerId: number): string {
+  const action = label === failRequestsLabel ? 'Fail requests to…' : label;
+  return action.endsWith('…') ? `${action.slice(0, -1)} broker ${brokerId}…` : `${action} broker ${brokerId}`;
 }

@@ -14,6 +14,8 @@ import type { MenuItem } from '../../ui/Menu.svelte';
 
 type FaultMenuEntry = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
 
+export const failRequestsLabel = 'Fail requests…';
+
 const commonFaults: readonly (FaultMenuEntry & { readonly fault: (brokerId: number) => Fault })[] = [
   {
     label: 'Cut off',
@@ -52,7 +54,7 @@ export function buildFaultMenu(
   }));
   const failRequests: MenuItem = {
     kind: 'action',
-    label: 'Fail requests…',
+    label: failRequestsLabel,
     hint: 'with an error code',
     icon: CircleX,
     blocked: isExternalBroker(broker) ? 'not our process' : null,

@@ -15,7 +15,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import { overscanRows, scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { buildBrokerMenu, brokerLossImpactLines } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, brokerLossImpactLines, labelWithBroker } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -144,7 +144,7 @@
     const preferred = preferredLeader(partition);
     return [
       ...buildBrokerMenu(broker, actions, screen).map((item) =>
-        item.kind === 'action' ? { ...item, label: `${item.label} broker ${brokerId}` } : item,
+        item.kind === 'action' ? { ...item, label: labelWithBroker(item.label, brokerId) } : item,
       ),
       { kind: 'separator' },
       {

@@ -67,7 +67,9 @@
         ? 'Value diff: − only in the first, + only in the second'
         : messages[0].value === messages[1].value
           ? 'The values are the same'
-          : 'The values look the same, but their bytes differ'}
+          : messages.some(({ decoded }) => decoded.value === null)
+            ? 'One value is null (a tombstone), and the other only reads as “null”'
+            : 'The values look the same, but their bytes differ'}
     </h3>
     <!-- A region that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

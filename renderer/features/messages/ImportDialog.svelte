@@ -26,7 +26,10 @@
   let { open = $bindable(), topic, partitionCount, onimported }: Props = $props();
   const { cluster } = getPage();
   const job = new FileImport();
-  $effect(() => () => job.end());
+  $effect(() => () => {
+    clearTimeout(typing);
+    job.end();
+  });
 
   let text = $state('');
   /** Records per second, or null for no limit. */
@@ -66,6 +69,7 @@
 
   function takeFile(chosen: File | undefined): void {
     if (!chosen) return;
+    clearTimeout(typing);
     text = '';
     job.take({ blob: chosen, fileName: chosen.name });
   }

@@ -64,21 +64,25 @@
     chosePlain = { key: false, value: false };
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
-      baselineTexts = texts;
+      baselineContent = content;
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
     });
   });
 
-  const texts = $derived(
-    JSON.stringify([form.key.text, form.value.text, form.headers.map(({ key, value }) => [key, value.text])]),
+  /** The schema is left out, because the dialog preselects it without any input from the user. */
+  const editedFields = ({ text, isNull, encoder }: PartDraft) => [text, isNull, encoder];
+  const content = $derived(
+    JSON.stringify([
+      form.partition,
+      editedFields(form.key),
+      editedFields(form.value),
+      form.headers.map(({ key, value }) => [key, editedFields(value)]),
+    ]),
   );
-  /**
-   * The form's texts when it was opened or last sent. Once the texts differ from this value, the form is kept as a
-   * draft.
-   */
-  let baselineTexts = '';
+  /** The form's content when it was opened or last sent. Once the content differs, the form is kept as a draft. */
+  let baselineContent = '';
   $effect(() => {
-    if (open && texts !== baselineTexts) getTopicDraftAndScroll(screen, topic).draft = form;
+    if (open && content !== baselineContent) getTopicDraftAndScroll(screen, topic).draft = form;
   });
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
@@ -242,7 +246,7 @@
 
   async function produce(): Promise<void> {
     done = null;
-    const sent = texts;
+    const sent = content;
     const named = { key: encodePart(form.key), value: encodePart(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
     const response = await cluster.bridge.request('messages.produce', {
@@ -259,8 +263,8 @@
       response.baseOffset === null
         ? `Sent to partition ${response.partition}. With acks=0 brokers do not confirm it.`
         : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
-    baselineTexts = sent;
-    if (texts === sent) getTopicDraftAndScroll(screen, topic).draft = null;
+    baselineContent = sent;
+    if (content === sent) getTopicDraftAndScroll(screen, topic).draft = null;
     onproduced();
   }
 </script>

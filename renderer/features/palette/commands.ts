@@ -28,7 +28,7 @@ import { preferredLeader } from '../../state/matrix-rows.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
-import { buildBrokerMenu } from '../brokers/broker-menu.ts';
+import { buildBrokerMenu, labelWithBroker } from '../brokers/broker-menu.ts';
 import type { PaletteCommand } from './command.ts';
 import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
@@ -153,9 +153,7 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Palette
         {
           id: `${item.label}-${broker.id}`,
           group: 'Brokers',
-          label: item.label.endsWith('…')
-            ? `${item.label.slice(0, -1)}${item.label === 'Fail requests…' ? ' to' : ''} broker ${broker.id}…`
-            : `${item.label} broker ${broker.id}`,
+          label: labelWithBroker(item.label, broker.id),
           hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
           icon: item.icon ?? Server,
           run: () => item.run(),

@@ -11,7 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
-  import { formatBytes, formatCount } from '../../text/format.ts';
+  import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -63,6 +63,8 @@
   const position = $derived(router.query('batch') === '' ? null : Number(router.query('batch')));
   const selected = $derived(batches.find((batch) => batch.position === position) ?? null);
 
+  const hasEarlierBatches = $derived((batches[0]?.position ?? 0) > 0);
+
   const reload = (): Promise<void> => listed.load(cluster.responses.request('partition.segments', place));
   $effect(() => {
     void place;
@@ -79,15 +81,16 @@
   async function loadBatches(from: number, fromStart: boolean): Promise<void> {
     if (baseOffset === null) return;
     loadingMore = true;
-    const base = baseOffset;
+    const request = pageAt(baseOffset, from);
+    const isStale = (): boolean => request.baseOffset !== baseOffset || request.brokerId !== brokerId;
     try {
-      const page = await cluster.responses.request('segment.batches', pageAt(base, from));
-      if (base !== baseOffset) return;
+      const page = await cluster.responses.request('segment.batches', request);
+      if (isStale()) return;
       batches = fromStart ? page.batches : [...batches, ...page.batches];
       nextPosition = page.nextPosition;
       problem = page.problem;
     } catch (error) {
-      problem = toRefusal(error).message;
+      if (!isStale()) problem = toRefusal(error).message;
     } finally {
       loadingMore = false;
     }
@@ -276,14 +279,21 @@
             >{/if}
         {/snippet}
       </DataTable>
-      {#if nextPosition !== null || problem !== null}
+      {#if nextPosition !== null || problem !== null || hasEarlierBatches}
         <div class="more">
           {#if problem}<span class="lost truncate">{problem}</span>{:else}
             <span class="caption"
-              >{formatCount(batches.length)} batches shown, up to position {formatCount(nextPosition)}</span
+              >{plural(batches.length, 'batch', 'batches')} shown, up to {nextPosition === null
+                ? 'the end'
+                : `position ${formatCount(nextPosition)}`}</span
             >
           {/if}
           <span class="space"></span>
+          {#if hasEarlierBatches}
+            <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(0, true)}
+              >First {batchesPage}</Button
+            >
+          {/if}
           {#if nextPosition !== null}
             <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(nextPosition ?? 0, false)}
               >{loadingMore ? 'Loading…' : `Next ${batchesPage}`}</Button

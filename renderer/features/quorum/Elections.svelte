@@ -20,7 +20,13 @@
   const events = $derived(mergeOlderEvents(older.value, model.current.events));
   const elections = $derived(groupEventsIntoElections(events));
   const chosenEpoch = $derived(router.query('epoch'));
-  const election = $derived(elections.find((each) => String(each.epoch) === chosenEpoch) ?? elections[0]);
+  const inChosenEpoch = $derived(elections.filter((each) => String(each.epoch) === chosenEpoch));
+  // A failed pre-vote does not raise the epoch, so several elections can share one. `step` identifies one of them.
+  const election = $derived(
+    inChosenEpoch.find(({ steps }) => steps.some(({ id }) => id === router.query('step'))) ??
+      inChosenEpoch[0] ??
+      elections[0],
+  );
   const nodes = $derived(model.current.brokers.map((broker) => broker.id));
   const leaderId = $derived(model.current.facts.quorum.leaderId);
 
@@ -41,7 +47,7 @@
         <button
           type="button"
           aria-current={each === election}
-          onclick={() => router.setQuery({ epoch: String(each.epoch) })}
+          onclick={() => router.setQuery({ epoch: String(each.epoch), step: each.steps[0]?.id ?? null })}
         >
           <span class="line"
             ><EpochMark epoch={each.epoch} /><b>{outcomeOf(each)}</b>

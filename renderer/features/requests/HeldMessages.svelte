@@ -50,9 +50,12 @@
   const brokerId = $derived(shown?.fault.brokerId ?? null);
 
   const message = new RequestState<Message | null>();
+  /** The hold that `message` belongs to. A hold that ends before it is displayed is never requested. */
+  let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();
   $effect(() => {
     if (shownId === null || isOver) return;
+    requestedId = shownId;
     void message.load(cluster.bridge.request('fault.message', { faultId: shownId }), { forget: true });
   });
   $effect(() => {
@@ -167,7 +170,11 @@
           {/if}
         </div>
         <div class="message">
-          {#if fields}
+          {#if isOver && requestedId !== shownId}
+            <p class="caption">The message is no longer held, so its fields are not available.</p>
+          {:else if message.refusal !== null}
+            <p class="caption">The message could not be loaded: {message.refusal.message}</p>
+          {:else if fields}
             {#key shownId}<MessageTree {fields} label="Fields of the held message" onpoint={() => undefined} />{/key}
           {:else if !message.loading}
             <p class="caption">Its bytes are hidden because it can contain secrets.</p>

@@ -60,8 +60,9 @@
 
   let isConfirmingFence = $state(false);
   async function fence(): Promise<void> {
+    const outcome = transaction.state === 'Ongoing' ? '; its open transaction was aborted' : '';
     await cluster.bridge.request('transactions.fence', { transactionalId });
-    notices.done(`The producer of ${transactionalId} is fenced; its open transaction was aborted.`);
+    notices.done(`The producer of ${transactionalId} is fenced${outcome}.`);
     isConfirmingFence = false;
     await onchanged();
   }
@@ -167,9 +168,11 @@
   >
     <ul class="consequences">
       <li>
-        {isOpenTransactionState(transaction.state)
-          ? 'Its open transaction is aborted. Its records stay in the log, but read_committed consumers never see them.'
-          : 'It has no open transaction.'}
+        {transaction.state === 'PrepareCommit'
+          ? 'Its transaction is already committing, and is not aborted.'
+          : isOpenTransactionState(transaction.state)
+            ? 'Its open transaction is aborted. Its records stay in the log, but read_committed consumers never see them.'
+            : 'It has no open transaction.'}
       </li>
       <li>
         Producers with epoch {transaction.producerEpoch} now get

@@ -31,10 +31,10 @@
 
   let chosenTopic = $state('');
   const topic = $derived(topics.includes(chosenTopic) ? chosenTopic : (topics[0] ?? null));
+  const sample = $derived(places?.slice(0, copiedRecordsMax) ?? null);
   const preview = new RequestState<MaskPreview>();
   function load(): void {
     if (topic === null) return;
-    const sample = places?.slice(0, copiedRecordsMax) ?? null;
     const { bridge } = workspace === null ? cluster : linkForWorkspace(link, workspace);
     void preview.load(bridge.request('copy.previewMask', { topic, places: sample, rules }));
   }
@@ -42,7 +42,7 @@
    * A key for the preview's inputs. Props that are recreated with the same content give the same key, and so cause no
    * new request.
    */
-  const inputsKey = $derived(JSON.stringify([workspace, topic, places?.length, rules]));
+  const inputsKey = $derived(JSON.stringify([workspace, topic, sample, rules]));
   $effect(() => {
     void inputsKey;
     const timer = setTimeout(load, typingMs);

@@ -32,6 +32,7 @@
 
   async function addAt(index: number): Promise<void> {
     onchange(value.toSpliced(index, 0, initialFormValue(type)));
+    shownMax = Math.max(shownMax, index + 1);
     await tick();
     list?.children[index]?.querySelector<HTMLElement>('input, select, textarea, button')?.focus();
   }
