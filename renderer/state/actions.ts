@@ -1,13 +1,12 @@
 // The actions that the page performs on the cluster. Each sends a request to the engine and reports the result.
 
-import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { Bridge, InputOf } from '../../main/contract/contract.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
 import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
-import { toRefusal } from '../engine/engine-link.ts';
 import { plural } from '../text/format.ts';
 import { brokerStatus } from './matrix-rows.ts';
-import type { Notifier } from './notices.svelte.ts';
+import { createRequestOrNotify, type Notifier } from './notices.svelte.ts';
 
 export type BrokerAction = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
@@ -45,6 +44,7 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
 export class ClusterActions {
   readonly #bridge: Bridge;
   readonly #notices: Notifier;
+  readonly #requestOrNotify: ReturnType<typeof createRequestOrNotify>;
   readonly #showsFaults: () => boolean;
 
   /**
@@ -55,6 +55,7 @@ export class ClusterActions {
     this.#showsFaults = showsFaults;
     this.#bridge = bridge;
     this.#notices = notices;
+    this.#requestOrNotify = createRequestOrNotify(bridge, notices);
   }
 
   async broker(verb: BrokerAction, brokerId: number): Promise<void> {
@@ -245,18 +246,5 @@ export class ClusterActions {
 
   async closeIncident(): Promise<void> {
     await this.#requestOrNotify('incident.close', {}, 'The incident could not be closed');
-  }
-
-  async #requestOrNotify<Name extends Endpoint>(
-    endpoint: Name,
-    input: InputOf<Name>,
-    whatFailed: string,
-  ): Promise<OutputOf<Name> | undefined> {
-    try {
-      return await this.#bridge.request(endpoint, input);
-    } catch (error) {
-      this.#notices.refused(whatFailed, toRefusal(error));
-      return undefined;
-    }
   }
 }

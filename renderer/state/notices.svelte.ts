@@ -1,6 +1,7 @@
 // Toast notifications that report the result of an action (with an optional undo button) or why it was refused.
 
-import type { ErrorResponse } from '../../main/contract/contract.ts';
+import type { Bridge, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import { toRefusal } from '../engine/engine-link.ts';
 
 export type Notice = {
   readonly id: number;
@@ -14,6 +15,22 @@ export type Notice = {
 
 /** The interface through which components show notices. */
 export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
+
+/** Returns a request function that reports a refusal as a notice titled `whatFailed` and then resolves to undefined. */
+export function createRequestOrNotify(bridge: Bridge, notices: Notifier) {
+  return async <Name extends Endpoint>(
+    endpoint: Name,
+    input: InputOf<Name>,
+    whatFailed: string,
+  ): Promise<OutputOf<Name> | undefined> => {
+    try {
+      return await bridge.request(endpoint, input);
+    } catch (error) {
+      notices.refused(whatFailed, toRefusal(error));
+      return undefined;
+    }
+  };
+}
 
 const noticesMax = 4;
 const doneForMs = 7_000;

@@ -3,6 +3,7 @@
 
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
+import { toggled } from './toggled.ts';
 
 /**
  * The subject of the reassignment dialog: either some topics, optionally with proposed moves, or all replicas on one
@@ -62,10 +63,4 @@ export class ClusterUiState {
     if (!this.families.has(family)) this.toggleFamily(family);
     this.selectedEvent = id;
   }
-}
-
-function toggled<Item>(set: ReadonlySet<Item>, item: Item): ReadonlySet<Item> {
-  const next = new Set(set);
-  if (!next.delete(item)) next.add(item);
-  return next;
 }

@@ -2,11 +2,10 @@
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { toRefusal } from '../engine/engine-link.ts';
 import { formatBytes } from '../text/format.ts';
 import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
-import type { Notices } from './notices.svelte.ts';
+import { createRequestOrNotify, type Notices } from './notices.svelte.ts';
 
 /** A project file that was dropped on the page, and the other files of the same drop. */
 export type DroppedProject = { readonly fileName: string; readonly text: string; readonly others: readonly File[] };
@@ -24,10 +23,12 @@ export class WorkspaceActions {
   dialog = $state.raw<WorkspaceDialog | null>(null);
   readonly #bridge: Bridge;
   readonly #notices: Notices;
+  readonly #requestOrNotify: ReturnType<typeof createRequestOrNotify>;
 
   constructor(bridge: Bridge, notices: Notices) {
     this.#bridge = bridge;
     this.#notices = notices;
+    this.#requestOrNotify = createRequestOrNotify(bridge, notices);
   }
 
   open(dialog: WorkspaceDialog): void {
@@ -97,18 +98,5 @@ export class WorkspaceActions {
 
   notify(text: string): void {
     this.#notices.done(text);
-  }
-
-  async #requestOrNotify<Name extends Endpoint>(
-    endpoint: Name,
-    input: InputOf<Name>,
-    whatFailed: string,
-  ): Promise<OutputOf<Name> | undefined> {
-    try {
-      return await this.#bridge.request(endpoint, input);
-    } catch (error) {
-      this.#notices.refused(whatFailed, toRefusal(error));
-      return undefined;
-    }
   }
 }

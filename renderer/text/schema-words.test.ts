@@ -20,5 +20,5 @@ test('a subject is described as using the default compatibility level only if it
   expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders has no level of its own now.');
   expect(
     [{ level: null }, other, {}, { level: 'NONE' }].map((levels) => compatibilityLevelText(levels, 'FULL')),
-  ).toEqual([...['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE']]);
+  ).toEqual(['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE']);
 });

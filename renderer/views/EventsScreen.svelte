@@ -13,8 +13,10 @@
     filterEvents,
     isInternalTopicEvent,
   } from '../features/events/event-filter.ts';
+  import { eventToneStyles } from '../features/events/tone-styles.ts';
   import { LatestFaultTracker, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
+  import { toggled } from '../state/toggled.ts';
   import { formatTimestamp } from '../text/date-time.ts';
   import { formatCount, formatDuration, plural } from '../text/format.ts';
   import {
@@ -23,7 +25,6 @@
     eventFamilyNames,
     eventStyleOf,
     describeJournalEvent,
-    type EventTone,
   } from '../../main/rehearsal/timeline/journal-sentences.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../ui/DataTable.svelte';
@@ -33,19 +34,12 @@
   import { saveFile } from '../ui/save-file.ts';
   import SearchBox from '../ui/SearchBox.svelte';
   import SplitPane from '../ui/SplitPane.svelte';
-  import StateGlyph, { type GlyphShape, type GlyphTone } from '../ui/StateGlyph.svelte';
+  import StateGlyph from '../ui/StateGlyph.svelte';
   import Switch from '../ui/Switch.svelte';
   import Toolbar from '../ui/Toolbar.svelte';
 
   const { cluster, preferences, router } = getPage();
   const model = getModel();
-
-  const toneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
-    bad: { shape: 'cross', tone: 'lost' },
-    warn: { shape: 'half', tone: 'degraded' },
-    good: { shape: 'disc', tone: 'ok' },
-    plain: { shape: 'disc', tone: 'muted' },
-  };
 
   type Row = { readonly event: JournalEvent; readonly sinceMs: number | null };
 
@@ -70,9 +64,7 @@
   let size = $state(380);
 
   const toggle = (family: EventFamily): void => {
-    const next = new Set(hidden);
-    if (!next.delete(family)) next.add(family);
-    router.setQuery({ without: [...next].join(',') });
+    router.setQuery({ without: [...toggled(hidden, family)].join(',') });
   };
   const filterItems = $derived([
     ...eventFamilies.map((family) => ({
@@ -111,7 +103,7 @@
 
 {#snippet kindCell(row: Row)}
   {@const reading = eventStyleOf(row.event.entry)}
-  <StateGlyph shape={toneStyles[reading.tone].shape} tone={toneStyles[reading.tone].tone} size={10} />
+  <StateGlyph shape={eventToneStyles[reading.tone].shape} tone={eventToneStyles[reading.tone].tone} size={10} />
   <span class="truncate kind {reading.tone}">{reading.label}</span>
 {/snippet}
 {#snippet sinceCell(row: Row)}

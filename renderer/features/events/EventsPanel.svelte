@@ -14,28 +14,17 @@
   import { describeEventBurst } from './burst-sentences.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import {
-    eventFamilies,
-    eventFamilyNames,
-    eventStyleOf,
-    type EventTone,
-  } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventFamilies, eventFamilyNames, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import Menu from '../../ui/Menu.svelte';
   import Panel from '../../ui/Panel.svelte';
-  import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
   import { eventSubjectText } from './event-subject.ts';
   import { foldRoutineEvents } from './routine-folds.ts';
+  import { eventToneStyles } from './tone-styles.ts';
 
   const { screen } = getPage();
   const model = getModel();
-  const toneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
-    bad: { shape: 'cross', tone: 'lost' },
-    warn: { shape: 'half', tone: 'degraded' },
-    good: { shape: 'disc', tone: 'ok' },
-    plain: { shape: 'disc', tone: 'muted' },
-  };
 
   const bursts = $derived(groupIntoBursts(model.current.events, screen.families).toReversed());
   const selectedIndex = $derived(
@@ -183,7 +172,7 @@
           {@const { burst } = row}
           {@const event = burst.events[0]}
           {@const reading = eventStyleOf(event.entry)}
-          {@const eventStyle = toneStyles[reading.tone]}
+          {@const eventStyle = eventToneStyles[reading.tone]}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
             role="option"

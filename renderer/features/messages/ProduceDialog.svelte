@@ -36,6 +36,7 @@
     createPartDraftFromBytes,
     emptyDraft,
     emptyPart,
+    encoderChoices,
     buildRecordHeaders,
     isTooLargeToEdit,
     encodePart,
@@ -176,14 +177,6 @@
     if (saved !== undefined) void selectSavedSchema(pasteFor, saved);
   }
 
-  const encoders: readonly { readonly value: EncoderName; readonly label: string }[] = [
-    { value: 'text', label: 'Text' },
-    { value: 'hex', label: 'Hex' },
-    { value: 'base64', label: 'Base64' },
-    { value: 'int32', label: 'Integer' },
-    { value: 'int64', label: 'Long' },
-  ];
-
   const isMissingJson = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
   /** Returns the error from encoding a key, value or header value, or null if there is none. */
@@ -270,7 +263,7 @@
 </script>
 
 {#snippet options()}
-  {#each encoders as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
+  {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
 {/snippet}
 {#snippet kept(part: PartDraft, name: string, replace: () => void)}
   <p class="kept">

@@ -203,21 +203,18 @@ export class MessageFeed {
     from: FeedStart & { readonly kind: 'last' },
     known: NewestMessagesState | null = null,
   ): Promise<void> {
+    const sender: Pick<Bridge, 'request'> = isCacheable(question) ? this.#responses : this.#bridge;
     const newest = {
       count: from.count,
       backMax: from.back ?? Infinity,
-      positions: (count) => {
-        const input = { ...buildPositionsRequest(question), from: { kind: 'last', count } } as const;
-        return isCacheable(question)
-          ? this.#responses.request('messages.positions', input)
-          : this.#bridge.request('messages.positions', input);
-      },
-      read: (positions, until) => {
-        const input = { ...buildReadRequest(question, positions, until), limit: limitOf(question), waitMs: 0 };
-        return isCacheable(question)
-          ? this.#responses.request('messages.read', input)
-          : this.#bridge.request('messages.read', input);
-      },
+      positions: (count) =>
+        sender.request('messages.positions', { ...buildPositionsRequest(question), from: { kind: 'last', count } }),
+      read: (positions, until) =>
+        sender.request('messages.read', {
+          ...buildReadRequest(question, positions, until),
+          limit: limitOf(question),
+          waitMs: 0,
+        }),
     } satisfies NewestMessagesQuery;
     try {
       for await (const state of readNewestMessages(newest, known)) {

@@ -45,6 +45,14 @@ export type RecordDraft = {
   partition: number | null;
 };
 
+export const encoderChoices: readonly { readonly value: EncoderName; readonly label: string }[] = [
+  { value: 'text', label: 'Text' },
+  { value: 'hex', label: 'Hex' },
+  { value: 'base64', label: 'Base64' },
+  { value: 'int32', label: 'Integer' },
+  { value: 'int64', label: 'Long' },
+];
+
 /** Larger values are not editable, because the editor would be slow. */
 const editedBytesMax = 512 * 1024;
 

@@ -29,6 +29,9 @@ test('finds topics named "topic-7" and "messages", although those look like part
     filterModelByName(buildClusterModel(testClusterView({ topics: many.map((name) => testTopic(name, 1)) })), typed, 2)
       .topics[0]?.topic;
   expect(['open topic-7', 'kill leader of topic-7-0', 'open topic messages', 'open topic'].map(found)).toEqual([
-    ...['topic-7', 'topic-7', 'messages', 'topic-0'],
+    'topic-7',
+    'topic-7',
+    'messages',
+    'topic-0',
   ]);
 });

@@ -10,6 +10,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
+  import { replicaOnBroker } from '../../state/matrix-rows.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -42,7 +43,7 @@
     segments.find((one) => `${one.baseOffset}` === router.query('segment')) ?? segments.at(-1) ?? null,
   );
   const baseOffset = $derived(segment?.baseOffset ?? null);
-  const logEnd = $derived(view.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset ?? null);
+  const logEnd = $derived(replicaOnBroker(view, brokerId)?.logEndOffset ?? null);
   const endOffset = $derived(segment?.nextBaseOffset ?? logEnd ?? (segment?.baseOffset ?? 0) + 1);
   const logBytes = $derived(segments.reduce((sum, one) => sum + one.logBytes, 0));
 

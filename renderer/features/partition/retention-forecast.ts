@@ -13,7 +13,7 @@ export type SegmentRetention = {
 };
 
 /** Returns a segment's largest timestamp, falling back to the file's modification time. */
-export function newestTimestampMs(segment: SegmentView): number {
+function newestTimestampMs(segment: SegmentView): number {
   return segment.largestTimestamp ?? segment.modifiedMs;
 }
 

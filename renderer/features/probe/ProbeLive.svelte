@@ -11,6 +11,7 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { outcomeStyles } from './outcome-styles.ts';
 
   const { probe }: { probe: ProbeView } = $props();
   const { cluster } = getPage();
@@ -46,10 +47,7 @@
   <ol>
     {#each probe.moments.toReversed() as result, index (probe.moments.length - index)}
       <li>
-        <StateGlyph
-          shape={result.outcome === 'broken' ? 'cross' : result.outcome === 'sound' ? 'disc' : 'ring'}
-          tone={result.outcome === 'broken' ? 'lost' : result.outcome === 'sound' ? 'ok' : 'muted'}
-        />
+        <StateGlyph {...outcomeStyles[result.outcome]} />
         <span>{describeProbeTrial(result.moment)}</span><span class="cost">{describeTrialImpact(result)}</span>
       </li>
     {/each}

@@ -13,6 +13,7 @@
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { outcomeStyles } from './outcome-styles.ts';
 
   type Props = { probeId: string; conversation: readonly ApiUsageSummary[]; moments: readonly ProbeMomentResult[] };
   const { probeId, conversation, moments }: Props = $props();
@@ -29,12 +30,6 @@
         .map((step) => ({ ...step, tried: tried.filter(({ result }) => result.moment.api === step.api) })),
     })),
   );
-  const outcomeStyles = {
-    sound: { shape: 'disc', tone: 'ok' },
-    broken: { shape: 'cross', tone: 'lost' },
-    'not reached': { shape: 'ring', tone: 'muted' },
-    undecided: { shape: 'ring', tone: 'muted' },
-  } as const;
 </script>
 
 {#snippet mark({ index, result }: Tried)}

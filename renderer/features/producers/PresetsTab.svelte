@@ -3,6 +3,7 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PresetBenchmarkView } from '../../../main/contract/producer-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
+  import { toggled } from '../../state/toggled.ts';
   import { noisyMachineWarning } from './comparison.ts';
   import MeasureBar from './MeasureBar.svelte';
   import PresetTable from './PresetTable.svelte';
@@ -28,9 +29,7 @@
   });
 
   function toggle(name: string): void {
-    const next = new Set(leftOut);
-    if (!next.delete(name)) next.add(name);
-    leftOut = next;
+    leftOut = toggled(leftOut, name);
   }
 
   /** Names of the presets to measure, in column order. */

@@ -2,6 +2,7 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
+  import { toggled } from '../../state/toggled.ts';
   import { scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { buildFieldRows, type FieldRow } from './message-rows.ts';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -26,9 +27,7 @@
 
   function toggleRow({ path, isOpen }: FieldRow): void {
     if (isOpen === null) return;
-    const next = new Set(toggledPaths);
-    if (!next.delete(path)) next.add(path);
-    toggledPaths = next;
+    toggledPaths = toggled(toggledPaths, path);
   }
 
   function goTo(index: number): void {

@@ -13,8 +13,8 @@
     type SchemaVersionView,
   } from '../../../main/contract/endpoints/schemas.ts';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { requestDebounced } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { schemaKindLabels, parseSchemaReferences } from '../../text/schema-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -90,17 +90,12 @@
     check = null;
     checkError = null;
     if (requested === null) return;
-    let ended = false;
-    const timer = setTimeout(() => {
-      cluster.bridge.request('schemas.check', requested).then(
-        (response) => ended || (check = response),
-        (error: unknown) => ended || (checkError = toRefusal(error)),
-      );
-    }, checkAfterMs);
-    return () => {
-      ended = true;
-      clearTimeout(timer);
-    };
+    return requestDebounced(
+      checkAfterMs,
+      () => cluster.bridge.request('schemas.check', requested),
+      (response) => (check = response),
+      (error) => (checkError = error),
+    );
   });
 
   async function register(): Promise<void> {

@@ -184,7 +184,8 @@ export function goRegistrySnippet(registry: RegistrySnippetOptions): readonly st
       : [
           '\tsr.PreReq(func(request *http.Request) error {',
           ...ids.map(([name, value]) => `\t\trequest.Header.Set(${JSON.stringify(name)}, ${JSON.stringify(value)})`),
-          ...['\t\treturn nil', '\t}),'],
+          '\t\treturn nil',
+          '\t}),',
         ]),
     ...(authorityFile === null && clientFile === null ? [] : ['\tsr.DialTLSConfig(tlsConfig),']),
     ')',

@@ -6,8 +6,8 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { movedKeyShare } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { requestDebounced } from '../../state/debounced-request.ts';
   import { formatPercent, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -28,17 +28,12 @@
   $effect(() => {
     const requestedCount = wanted;
     if (!open || !Number.isInteger(requestedCount)) return;
-    let ended = false;
-    const timer = setTimeout(() => {
-      cluster.bridge.request('topic.addPartitions', { topic, count: requestedCount, validateOnly: true }).then(
-        () => ended || (refusal = null),
-        (error: unknown) => ended || (refusal = toRefusal(error)),
-      );
-    }, 200);
-    return () => {
-      ended = true;
-      clearTimeout(timer);
-    };
+    return requestDebounced(
+      200,
+      () => cluster.bridge.request('topic.addPartitions', { topic, count: requestedCount, validateOnly: true }),
+      () => (refusal = null),
+      (error) => (refusal = error),
+    );
   });
 
   async function add(): Promise<void> {

@@ -9,6 +9,7 @@
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { requestDebounced } from '../../state/debounced-request.ts';
   import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -47,25 +48,16 @@
       return;
     }
     checking = true;
-    let ended = false;
-    const timer = setTimeout(() => {
-      request(true, { [config.name]: value }, []).then(
-        () => {
-          if (ended) return;
-          validationError = null;
-          checking = false;
-        },
-        (error: unknown) => {
-          if (ended) return;
-          validationError = toRefusal(error);
-          checking = false;
-        },
-      );
-    }, checkAfterMs);
-    return () => {
-      ended = true;
-      clearTimeout(timer);
+    const finish = (error: ErrorResponse | null): void => {
+      validationError = error;
+      checking = false;
     };
+    return requestDebounced(
+      checkAfterMs,
+      () => request(true, { [config.name]: value }, []),
+      () => finish(null),
+      finish,
+    );
   });
 
   /** If the editor is closed before the response arrives, the result is shown as a notice instead. */

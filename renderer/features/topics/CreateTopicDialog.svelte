@@ -7,9 +7,9 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { requestDebounced } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
@@ -88,17 +88,12 @@
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
     // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
-    let ended = false;
-    const timer = setTimeout(() => {
-      cluster.bridge.request('topic.validate', requested).then(
-        () => ended || (refusal = null),
-        (error: unknown) => ended || (refusal = toRefusal(error)),
-      );
-    }, checkAfterMs);
-    return () => {
-      ended = true;
-      clearTimeout(timer);
-    };
+    return requestDebounced(
+      checkAfterMs,
+      () => cluster.bridge.request('topic.validate', requested),
+      () => (refusal = null),
+      (error) => (refusal = error),
+    );
   });
 
   const configs = $derived(readConfigLines(configText));

@@ -11,6 +11,7 @@
   import EpochMark from '../quorum/EpochMark.svelte';
   import PartitionStrip from './PartitionStrip.svelte';
   import { sizeLabelAndTooltip } from './size-label.ts';
+  import { leaderBytesOf } from './topic-rows.ts';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
@@ -18,8 +19,6 @@
   const model = getModel();
   let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
 
-  const leaderOf = (partition: PartitionView) =>
-    partition.replicas.find((replica) => replica.brokerId === partition.leader) ?? null;
   const positionsOf = (partition: PartitionView) =>
     groups.flatMap((group) =>
       group.partitions.flatMap((one) =>
@@ -95,10 +94,10 @@
       align: 'end',
       quiet: true,
       text: (row) => {
-        const bytes = leaderOf(row)?.sizeBytes ?? null;
+        const bytes = leaderBytesOf(row);
         return bytes === null ? unknown : formatBytes(bytes);
       },
-      sortBy: (row) => leaderOf(row)?.sizeBytes ?? null,
+      sortBy: leaderBytesOf,
     },
     {
       id: 'rate',

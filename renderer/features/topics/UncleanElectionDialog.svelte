@@ -3,6 +3,7 @@
   import type { UncleanElectionPrediction } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
+  import { toggled } from '../../state/toggled.ts';
   import { countRecordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -33,9 +34,7 @@
   );
 
   function toggle(partition: number): void {
-    const next = new Set(excludedPartitions);
-    if (!next.delete(partition)) next.add(partition);
-    excludedPartitions = next;
+    excludedPartitions = toggled(excludedPartitions, partition);
   }
 
   async function elect(): Promise<void> {

@@ -73,7 +73,7 @@ export function buildTopicRow(topic: TopicView, partitions: readonly PartitionVi
   };
 }
 
-function leaderBytesOf(partition: PartitionView): number | null {
+export function leaderBytesOf(partition: PartitionView): number | null {
   return replicaOnBroker(partition, partition.leader)?.sizeBytes ?? null;
 }
 

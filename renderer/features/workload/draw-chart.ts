@@ -53,7 +53,7 @@ function highest({ history }: WorkloadChartData): number {
 }
 
 /** Returns a round axis maximum at least 10 % above `value`: 1, 1.5, 2, 3, 5 or 7.5 times a power of ten. */
-export function roundedAxisMaximum(value: number): number {
+function roundedAxisMaximum(value: number): number {
   const wanted = value * 1.1;
   const power = 10 ** Math.floor(Math.log10(wanted));
   for (const step of [1, 1.5, 2, 3, 5, 7.5]) if (step * power >= wanted) return step * power;

@@ -1,7 +1,7 @@
 <!-- A field for a PEM certificate or key. It can be pasted, or loaded from a PEM file, a DER file or a key store. -->
 <script lang="ts">
   import { toRefusal } from '../../engine/engine-link.ts';
-  import type { ConnectionDraft } from './connection-draft.svelte.ts';
+  import { type ConnectionDraft, fileBytesMax } from './connection-draft.svelte.ts';
   import { decodeTextFile } from '../../../main/serde/file-text.ts';
   import { fileToPem, normalizePemText } from '../../../main/serde/client-config/pem.ts';
   import Button from '../../ui/Button.svelte';
@@ -35,8 +35,6 @@
     value = fileToPem(bytes) ?? decodeTextFile(bytes);
     unreadable = fileToPem(bytes) === null ? file.name : null;
   }
-  /** Read limit, well above the size of any certificate chain or key store. */
-  const fileBytesMax = 1024 * 1024;
 
   /** Detects a JKS file by its magic bytes, and a PKCS #12 file as DER that is not a single certificate or key. */
   function isKeyStore(bytes: Uint8Array): boolean {

@@ -7,6 +7,7 @@
   import { workspaceBrokersMax, type WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
+  import { requestDebounced } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
   import { profileDescriptions } from '../../state/status-styles.ts';
@@ -95,17 +96,11 @@
   $effect(() => {
     const requested = configs.values;
     if (configs.problem !== null) return;
-    let ended = false;
-    const timer = setTimeout(() => {
-      workspaceActions.request('workspaces.checkConfigs', { configs: requested }).then(
-        (response) => ended || (problems = response.problems),
-        () => undefined,
-      );
-    }, checkAfterMs);
-    return () => {
-      ended = true;
-      clearTimeout(timer);
-    };
+    return requestDebounced(
+      checkAfterMs,
+      () => workspaceActions.request('workspaces.checkConfigs', { configs: requested }),
+      (response) => (problems = response.problems),
+    );
   });
 
   async function save(): Promise<void> {

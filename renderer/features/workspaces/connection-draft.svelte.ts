@@ -12,6 +12,7 @@ import {
   type SecurityProtocol,
 } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
+import { encodeBase64 } from '../../../main/core/bytes.ts';
 import { type ClientConfig, readClientConfig } from '../../../main/serde/client-config/client-config.ts';
 import { ClientConfigError, type ConfigProfile } from '../../../main/serde/client-config/config-entry.ts';
 import type { CertificateStoreFile } from '../../../main/serde/client-config/read-certificates.ts';
@@ -23,7 +24,7 @@ import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
 /** Read limit, well above the size of any configuration, certificate chain or key store. */
-const fileBytesMax = 1024 * 1024;
+export const fileBytesMax = 1024 * 1024;
 
 /** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
 export type ConfigImportResult = {
@@ -332,7 +333,12 @@ export class ConnectionDraft {
     { password, keyPassword }: Pick<CertificateStoreFile, 'password' | 'keyPassword'>,
     key?: Uint8Array,
   ): Promise<{ readonly trusted: string; readonly chain: string; readonly privateKey: string }> {
-    const input = { store: base64Of(bytes), key: key === undefined ? null : base64Of(key), password, keyPassword };
+    const input = {
+      store: encodeBase64(bytes),
+      key: key === undefined ? null : encodeBase64(key),
+      password,
+      keyPassword,
+    };
     const { trusted, chain, privateKey } = await this.#request('workspaces.openKeyStore', input);
     return { trusted: trusted ?? '', chain: chain ?? '', privateKey: privateKey ?? '' };
   }
@@ -342,10 +348,4 @@ export class ConnectionDraft {
     if (this.source === 'file') return { from: 'file', path: this.path.trim(), profile: this.profile.trim() };
     return { from: 'form' };
   }
-}
-
-function base64Of(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text);
 }

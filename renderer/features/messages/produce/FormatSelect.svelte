@@ -1,8 +1,7 @@
 <!-- Selects how a key or value is encoded: as text, a number, raw bytes, or with a registry or saved schema. -->
 <script lang="ts">
-  import type { EncoderName } from '../../../../main/serde/decoders/decoders.ts';
   import { type SavedSchema, savedSchemaKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
-  import type { PartDraft } from '../record-draft.ts';
+  import { encoderChoices, type PartDraft } from '../record-draft.ts';
   import { schemaKindLabels } from '../../../text/schema-words.ts';
   import type { ControlProps } from '../../../ui/Field.svelte';
   import type { SubjectChoices } from './subjects-for.ts';
@@ -22,13 +21,6 @@
   };
   let { part = $bindable(), subjects, onschema, own, onown, onpaste, onplain, control, label }: Props = $props();
 
-  const encoders: readonly { readonly value: EncoderName; readonly label: string }[] = [
-    { value: 'text', label: 'Text' },
-    { value: 'hex', label: 'Hex' },
-    { value: 'base64', label: 'Base64' },
-    { value: 'int32', label: 'Integer' },
-    { value: 'int64', label: 'Long' },
-  ];
   const schemaPrefix = 'schema:';
   const ownPrefix = 'own:';
   const another = 'another';
@@ -58,12 +50,12 @@
     if (value.startsWith(schemaPrefix)) return onschema(value.slice(schemaPrefix.length));
     onplain();
     part.schema = null;
-    part.encoder = encoders.find((each) => each.value === value)?.value ?? 'text';
+    part.encoder = encoderChoices.find((each) => each.value === value)?.value ?? 'text';
   }
 </script>
 
 <select {...control} aria-label={label} value={chosen} onchange={({ currentTarget }) => choose(currentTarget)}>
-  {#each encoders as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
+  {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
   {#if offered.length > 0 || !isOffered}
     <optgroup label="Schemas">
       {#if !isOffered}<option value={chosen}>{current?.subject}</option>{/if}

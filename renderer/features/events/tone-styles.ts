@@ -1,0 +1,11 @@
+// The glyph that marks each tone of journal event.
+
+import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
+
+export const eventToneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
+  bad: { shape: 'cross', tone: 'lost' },
+  warn: { shape: 'half', tone: 'degraded' },
+  good: { shape: 'disc', tone: 'ok' },
+  plain: { shape: 'disc', tone: 'muted' },
+};

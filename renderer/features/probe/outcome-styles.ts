@@ -1,0 +1,7 @@
+/** The glyph that marks each outcome of an injected fault. */
+export const outcomeStyles = {
+  sound: { shape: 'disc', tone: 'ok' },
+  broken: { shape: 'cross', tone: 'lost' },
+  'not reached': { shape: 'ring', tone: 'muted' },
+  undecided: { shape: 'ring', tone: 'muted' },
+} as const;
