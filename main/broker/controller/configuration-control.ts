@@ -1,6 +1,7 @@
 // Pure decision functions for config changes to topics, brokers, groups and client metrics subscriptions. Each resource
 // succeeds or fails as a whole, with Kafka's error messages.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { compileTopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterConfigsRequest, AlterConfigsResponse } from '../../wire/protocol/messages/alter-configs.ts';
@@ -172,7 +173,7 @@ function validateTopic(view: ControllerView, topic: string, values: ReadonlyMap<
     );
   }
   if (
-    values.get('remote.storage.enable')?.trim().toLowerCase() === 'true' &&
+    isTrueSetting(values.get('remote.storage.enable')) &&
     !view.settings.boolean('remote.log.storage.system.enable')
   ) {
     throw invalidConfig(

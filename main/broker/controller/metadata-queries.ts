@@ -1,6 +1,7 @@
 // Metadata queries shared by several decisions: which replicas can lead, which log directory a new replica gets, and
 // which topic settings apply.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../metadata/settings-image.ts';
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import { brokerConfigValue } from '../metadata/configs/config-schema.ts';
@@ -60,5 +61,5 @@ export function effectiveMinInSyncReplicas(view: ControllerView, topic: TopicIma
 }
 
 export function isUncleanElectionEnabled(view: ControllerView, topic: string): boolean {
-  return topicSetting(view, topic, 'unclean.leader.election.enable').trim().toLowerCase() === 'true';
+  return isTrueSetting(topicSetting(view, topic, 'unclean.leader.election.enable'));
 }

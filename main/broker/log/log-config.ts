@@ -1,6 +1,7 @@
 // The topic settings that a partition log uses, with Kafka's names in camel case and Kafka's defaults.
 // main/broker/metadata validates the values, so an invalid value here is a bug.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { AssertionFailure } from '../../core/assert.ts';
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 
@@ -137,9 +138,9 @@ export function logConfigFromSettings(
   const timestampType = settings['message.timestamp.type'];
   if (timestampType === 'CreateTime' || timestampType === 'LogAppendTime') config.messageTimestampType = timestampType;
   const unclean = settings['unclean.leader.election.enable'];
-  if (unclean !== undefined) config.uncleanLeaderElectionEnable = unclean === 'true';
+  if (unclean !== undefined) config.uncleanLeaderElectionEnable = isTrueSetting(unclean);
   const verification = settings['transaction.partition.verification.enable'];
-  if (verification !== undefined) config.transactionPartitionVerificationEnable = verification === 'true';
+  if (verification !== undefined) config.transactionPartitionVerificationEnable = isTrueSetting(verification);
   return config;
 }
 

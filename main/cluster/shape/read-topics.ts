@@ -1,5 +1,6 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type { ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -72,7 +73,7 @@ export async function readTopics(
       explicitSettings,
       effectiveSettings,
       minInSyncReplicas: minimum > 0 ? minimum : null,
-      allowsUncleanElection: unclean === undefined ? null : unclean.toLowerCase() === 'true',
+      allowsUncleanElection: unclean === undefined ? null : isTrueSetting(unclean),
       partitions: partitions
         .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
         .map((fromMetadata): ShapePartition => {

@@ -1,6 +1,7 @@
 // Applies the actions of suggested fixes to a copy of a ClusterShape (a cluster's brokers, topics and settings),
 // without changing any real cluster. Pure.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Finding, FixAction } from '../../contract/findings.ts';
 
@@ -44,7 +45,7 @@ function withSettings(topic: ShapeTopic, settings: ConfigValues | undefined): Sh
     explicitSettings: { ...topic.explicitSettings, ...settings },
     effectiveSettings: { ...topic.effectiveSettings, ...settings },
     minInSyncReplicas: minimum === undefined ? topic.minInSyncReplicas : Number(minimum),
-    allowsUncleanElection: unclean === undefined ? topic.allowsUncleanElection : unclean === 'true',
+    allowsUncleanElection: unclean === undefined ? topic.allowsUncleanElection : isTrueSetting(unclean),
   };
 }
 

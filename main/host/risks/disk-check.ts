@@ -1,5 +1,6 @@
 // Checks for log directories that have failed, are nearly full or are filling up, and for topics that never shrink.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type { ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
 import type { LogDirContents } from '../../cluster/shape/read-brokers.ts';
@@ -94,7 +95,7 @@ function isUnbounded(topic: ShapeTopic): boolean {
 }
 
 const isTiered = ({ effectiveSettings }: ShapeTopic): boolean =>
-  effectiveSettings?.['remote.storage.enable'] === 'true';
+  isTrueSetting(effectiveSettings?.['remote.storage.enable']);
 
 /** Returns the time and size limits of a replica on the broker's own disk. Infinity means no limit. */
 function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {

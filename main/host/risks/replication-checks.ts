@@ -1,6 +1,7 @@
 // The checks of replica placement and `min.insync.replicas`. As in Kafka, that setting is capped at the replication
 // factor. For example, a topic with one replica and `min.insync.replicas=2` accepts writes with acks=all.
 
+import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -99,7 +100,7 @@ function singleReplica({ shape, planner }: Context, placed: readonly PartitionWi
 function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
   const risky = brokers.filter(
     ({ settings }) =>
-      settings?.['default.replication.factor'] === '1' && settings['auto.create.topics.enable'] === 'true',
+      settings?.['default.replication.factor'] === '1' && isTrueSetting(settings['auto.create.topics.enable']),
   );
   return finding('single-replica:defaults', {
     level: 'info',
