@@ -5,6 +5,7 @@ import type { ClusterView, JournalEntry } from '../../../contract/views.ts';
 import { nextDrillAfter } from '../../timeline/course.ts';
 import { renderHtmlReport } from './html-report.ts';
 import { renderJunitReport } from './junit-report.ts';
+import { verdictText } from './verdict-text.ts';
 
 const wallAtStart = 1_700_000_000_000;
 const identity = { transactionalId: 'drill-exact', producerId: 4, producerEpoch: 0 };
@@ -284,4 +285,10 @@ it("renders an incident as HTML sections, without embedding the terminal's text 
   expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');
   expect(page).toContain('<td>500 ms</td><td><b>it is fenced</b></td>');
   expect(page).not.toContain('<pre>');
+});
+
+it('the terminal verdict reports ISR recovery and truncation only if they were measured', () => {
+  expect(verdictText(verdict)).not.toMatch(/ISR|truncated/);
+  const measures = { isrRecoveryMs: 1200, truncatedRecords: 3 };
+  expect(verdictText({ ...verdict, measures })).toContain('ISR complete again after 1200 ms; 3 records truncated');
 });

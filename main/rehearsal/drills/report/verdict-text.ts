@@ -31,8 +31,12 @@ export function verdictText(verdict: DrillVerdict): string {
     );
   }
   for (const each of verdict.elections) lines.push(electionText(each));
-  const { isrRecoveryMs, truncatedRecords } = verdict.measures;
-  lines.push(`ISR complete again after ${ms(isrRecoveryMs ?? null)}; ${truncatedRecords ?? 0} records truncated`);
+  const { isrRecoveryMs = null, truncatedRecords = null } = verdict.measures;
+  const replication = [
+    ...(isrRecoveryMs === null ? [] : [`ISR complete again after ${ms(isrRecoveryMs)}`]),
+    ...(truncatedRecords === null ? [] : [`${plural(truncatedRecords, 'record')} truncated`]),
+  ];
+  if (replication.length > 0) lines.push(replication.join('; '));
   const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
   if (timeouts !== null) lines.push(timeouts);
   lines.push('');
