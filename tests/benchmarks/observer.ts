@@ -44,7 +44,7 @@ export class ClusterObserver {
   }
 
   /** Returns whether the node responds and lists `count` brokers. Never throws. */
-  static async seesAll(node: NodeAddress, count: number): Promise<boolean> {
+  static async listsAllBrokers(node: NodeAddress, count: number): Promise<boolean> {
     const observer = new ClusterObserver([node]);
     try {
       return (await observer.metadata(null, node.id)).brokers.length === count;

@@ -86,7 +86,7 @@ const optionTypes = {
  */
 const backgroundLoad: BenchmarkMetric = {
   key: 'others',
-  title: 'CPU that others used, before each start',
+  title: 'background CPU load, before each start',
   unit: '% of a core',
   better: 'less',
 };
@@ -225,7 +225,7 @@ function describeConditions(
   const line = `Median and range of ${rounds} ${rounds === 1 ? 'round' : 'rounds'}${profile === null ? '' : `, profile ${profile}`}.`;
   const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(backgroundLoad.key) ?? []));
   if (noise <= othersPercentMax) return line;
-  return `${line}\n**Others used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
+  return `${line}\n**Other processes used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
 }
 
 // Exit explicitly so that the clusters' 'exit' handlers stop their processes.

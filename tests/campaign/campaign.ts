@@ -28,7 +28,7 @@ export type CampaignOptions = {
 
 export type CampaignOutcome = {
   readonly counts: HistoryCounts;
-  readonly troubles: ReadonlyMap<CampaignFaultKind, number>;
+  readonly faultCounts: ReadonlyMap<CampaignFaultKind, number>;
   /**
    * The number of retried batches that a broker rejected although they were already in its log. This is expected: as in
    * Kafka, a broker that has recovered its log remembers only each producer's last batch instead of the last five.
@@ -103,7 +103,7 @@ class Campaign {
       random: seededRandom('trouble', seed),
       sleep: (ms) => world.sleep(ms),
       pidOf: (id) => supervisor.view.view().brokers.find((broker) => broker.id === id)?.pid ?? null,
-      whole: () => this.#clients.waitUntilRecovered(recoveryTimeoutMs),
+      waitUntilInSync: () => this.#clients.waitUntilRecovered(recoveryTimeoutMs),
       note: (text) => note(`${(world.nowMs / 1000).toFixed(1)} s  ${text}`),
     });
   }
@@ -172,7 +172,7 @@ class Campaign {
     for (const line of describeDifferingReplicas(logDirs, topics)) this.#addViolation('replicas differ', line);
     return {
       counts: report.counts,
-      troubles: this.#injector.counts,
+      faultCounts: this.#injector.counts,
       refusedSequences,
       violations: this.#violations,
       directory,

@@ -26,7 +26,7 @@ export type FaultInjectorOptions = {
   /** Returns a broker's process id, or null if it is not running. */
   readonly pidOf: (brokerId: number) => number | null;
   /** Waits until all replicas are in sync. Resolves to false on timeout. */
-  readonly whole: () => Promise<boolean>;
+  readonly waitUntilInSync: () => Promise<boolean>;
   readonly note: (text: string) => void;
 };
 
@@ -173,13 +173,13 @@ export class FaultInjector {
   }
 
   async #losePower(id: number, durationMs: number): Promise<void> {
-    const { control, random, sleep, whole } = this.#options;
+    const { control, random, sleep, waitUntilInSync } = this.#options;
     this.#isPowerLossInProgress = true;
-    await whole();
+    await waitUntilInSync();
     await control.powerLoss(id, { torn: random.below(2) === 0 });
     await sleep(durationMs);
     await control.start(id);
-    void whole().then(() => {
+    void waitUntilInSync().then(() => {
       this.#isPowerLossInProgress = false;
     });
   }

@@ -13,7 +13,7 @@ const { values } = parseArgs({
   },
 });
 
-const { counts, troubles, refusedSequences, violations, directory } = await runCampaign({
+const { counts, faultCounts, refusedSequences, violations, directory } = await runCampaign({
   seed: Number(values.seed),
   durationMs: Number(values.minutes) * 60_000,
   brokers: Number(values.brokers),
@@ -21,7 +21,7 @@ const { counts, troubles, refusedSequences, violations, directory } = await runC
   keepDirectory: true,
 });
 
-console.log(`\nfaults: ${[...troubles].map(([kind, count]) => `${count} ${kind}`).join(', ')}`);
+console.log(`\nfaults: ${[...faultCounts].map(([kind, count]) => `${count} ${kind}`).join(', ')}`);
 console.log(`sent ${counts.sent}, acknowledged ${counts.acknowledged}, given up ${counts.failed}, read ${counts.read}`);
 console.log(
   `lost ${counts.lost.all}, duplicated ${counts.duplicated}, reordered ${counts.reordered}; sequences refused ${refusedSequences}`,

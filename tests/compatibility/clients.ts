@@ -1,5 +1,5 @@
 // Lists the clients of the compatibility matrix, with their supported codecs and installation steps. Clients are
-// installed into a cache directory outside the repository. The report shows "not here" for a client whose prerequisites
+// installed into a cache directory outside the repository. The report shows "not available" for a client whose prerequisites
 // are missing.
 
 import { execFile } from 'node:child_process';

@@ -37,7 +37,7 @@ export class GroupMemberProcess {
   /** The assigned partitions, or null before the first assignment. */
   assigned: ReadonlySet<number> | null = null;
   /** The output lines that do not match the format that README.md specifies for client programs. */
-  readonly oddLines: string[] = [];
+  readonly unparsedLines: string[] = [];
   readonly #child: ChildProcess;
   readonly #stderr: () => string;
   #exitCode: number | string | null = null;
@@ -84,7 +84,7 @@ export class GroupMemberProcess {
       const [partition, offset, key = '', value = '', header = ''] = rest;
       this.records.push({ partition: Number(partition), offset: Number(offset), key, value, header });
     } else if (line !== '') {
-      this.oddLines.push(line);
+      this.unparsedLines.push(line);
     }
   }
 }

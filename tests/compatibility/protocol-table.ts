@@ -28,7 +28,7 @@ export async function renderProtocolTable(clientAddress: string, controllerAddre
     'The last column lists the versions that third-party clients used in the [client matrix](clients.md), as recorded',
     'through a proxy by `npm run clients -- --versions`.',
     '',
-    '| key | API | clients: here | clients: Kafka | controller: here | controller: Kafka | asked for by |',
+    '| key | API | clients: here | clients: Kafka | controller: here | controller: Kafka | requested by |',
     '|---|---|---|---|---|---|---|',
     ...lines,
     '',

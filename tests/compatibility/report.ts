@@ -12,7 +12,7 @@ export type ClientMatrixRow =
 const words: Record<StepOutcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
 
 function cells(row: ClientMatrixRow): string[] {
-  if ('missing' in row) return [row.name, 'not here', ...clientMatrixSteps.map(() => '')];
+  if ('missing' in row) return [row.name, 'not available', ...clientMatrixSteps.map(() => '')];
   return [row.name, row.version, ...clientMatrixSteps.map((step) => words[row.outcomes[step].is])];
 }
 
@@ -87,20 +87,20 @@ export function formatDifferenceList(differences: readonly OutputDifference[]): 
 }
 
 function programTable(result: ProgramResult): string {
-  if ('missing' in result) return `### ${result.name}: not here`;
+  if ('missing' in result) return `### ${result.name}: not available`;
   const rows = result.cases.map(({ name, is }) => `| ${name} | ${is === 'ok' ? 'ok' : 'FAILED'} |`);
   return [`### ${result.name} ${result.version}`, '', '| case | result |', '| --- | --- |', ...rows].join('\n');
 }
 
 function failuresOfProgram(result: ProgramResult): string[] {
-  if ('missing' in result) return [`- **${result.name}** is not here: ${oneLine(result.missing)}`];
+  if ('missing' in result) return [`- **${result.name}** is not available: ${oneLine(result.missing)}`];
   return result.cases.flatMap((each) =>
     each.is === 'failed' ? [`- **${result.name}, ${each.name}**: ${oneLine(each.why)}`] : [],
   );
 }
 
 function failuresOfRow(row: ClientMatrixRow): string[] {
-  if ('missing' in row) return [`- **${row.name}** is not here: ${oneLine(row.missing)}`];
+  if ('missing' in row) return [`- **${row.name}** is not available: ${oneLine(row.missing)}`];
   return clientMatrixSteps.flatMap((step) => {
     const outcome = row.outcomes[step];
     return outcome.is === 'failed' ? [`- **${row.name}, ${step}**: ${oneLine(outcome.why)}`] : [];

@@ -222,7 +222,7 @@ const allStepsPassed = (row: ClientMatrixRow): boolean =>
   'outcomes' in row && Object.values(row.outcomes).every(({ is }) => is === 'ok' || is === 'without');
 
 function complaints(row: ClientMatrixRow): string[] {
-  if ('missing' in row) return [`not here: ${row.missing}`];
+  if ('missing' in row) return [`not available: ${row.missing}`];
   return Object.entries(row.outcomes).flatMap(([step, outcome]) =>
     outcome.is === 'failed' ? [`${step} FAILED: ${outcome.why}`] : [],
   );

@@ -233,7 +233,7 @@ class Journey {
     } catch (error) {
       if (error instanceof Error && !error.message.startsWith('not within')) throw error;
       const held = this.#members.map((member) => `[${[...(member.assigned ?? ['nothing yet'])].join(' ')}]`);
-      const said = this.#members.map((member) => `${member.complaints} ${member.oddLines.join(' | ')}`).join(' ');
+      const said = this.#members.map((member) => `${member.complaints} ${member.unparsedLines.join(' | ')}`).join(' ');
       const text = typeof what === 'string' ? what : what();
       throw new Error(`waited ${patienceMs} ms for ${text}; members hold ${held.join(' ')}; they say: ${said}`, {
         cause: error,
@@ -281,7 +281,7 @@ function checkOrder(records: readonly ConsumedRecord[]): void {
         throw new Error(`partition ${partition}: offset ${record.offset} follows ${before.offset}`);
       }
       if (Number(record.key.slice('key-'.length)) < Number(before.key.slice('key-'.length))) {
-        throw new Error(`partition ${partition}: ${record.key} stands behind ${before.key}`);
+        throw new Error(`partition ${partition}: ${record.key} follows ${before.key}`);
       }
     }
   }

@@ -126,7 +126,7 @@ function readAll(log: PartitionLog, maxBytes: number, visit: (bytes: Buffer, bas
       offset = batch.nextOffset;
       visit(Buffer.from(batch.bytes), batch.baseOffset);
     }
-    if (offset === before) throw new FuzzFinding(`${log.name}: a read at ${offset} brings nobody further`);
+    if (offset === before) throw new FuzzFinding(`${log.name}: a read at ${offset} made no progress`);
   }
 }
 

@@ -74,7 +74,7 @@ async function firstDrill(page: Page): Promise<void> {
   for (let index = 0; index < (await questions.count()); index++) {
     await questions.nth(index).getByRole('radio').first().check();
   }
-  reached('what is expected is answered', 2);
+  reached('the prediction questions are answered', 2);
   await page.getByRole('button', { name: 'Run it' }).click();
   await page.getByRole('button', { name: 'Stop and heal' }).waitFor();
   reached('the drill runs');
@@ -98,5 +98,5 @@ async function byHand(page: Page): Promise<void> {
     .filter({ hasText: /Broker 1|leads|leader|Writes resumed/ })
     .first()
     .waitFor();
-  reached('the line on top says what follows from it', 1);
+  reached('the status line explains the effect', 1);
 }

@@ -6,7 +6,7 @@ import { runCampaign } from '../campaign/campaign.ts';
 
 test('30 seconds of random faults cause no lost, duplicated or reordered records @extended', async () => {
   const story: string[] = [];
-  const { counts, troubles, violations } = await runCampaign({
+  const { counts, faultCounts, violations } = await runCampaign({
     seed: 4,
     durationMs: 30_000,
     note: (text) => story.push(text),
@@ -15,5 +15,5 @@ test('30 seconds of random faults cause no lost, duplicated or reordered records
   expect(counts.acknowledged).toBeGreaterThan(500);
   expect(counts.read).toBeGreaterThan(500);
   expect(counts.commits).toBeGreaterThan(0);
-  expect([...troubles.values()].reduce((sum, count) => sum + count, 0)).toBeGreaterThan(3);
+  expect([...faultCounts.values()].reduce((sum, count) => sum + count, 0)).toBeGreaterThan(3);
 }, 240_000);

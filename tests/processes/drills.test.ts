@@ -94,7 +94,7 @@ test('the rebalance timeline and the drill verdict agree on how long a crashed m
   cleanUps.push(() => engine.stop());
   await engine.start();
   const death = rebalanceEvents.find(({ name }) => name === 'dies');
-  if (death === undefined) throw new Error('the lab knows how a member dies');
+  if (death === undefined) throw new Error('the rebalance lab has no "dies" event');
   const file = join(directory(), 'death.yaml');
   writeFileSync(file, generateRebalanceLabDrill(death));
   const run = await engine.runDrill(file, 1);

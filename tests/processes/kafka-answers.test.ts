@@ -32,7 +32,7 @@ describe.each(usedSetups)('a cluster with the setup "%s"', (place) => {
   test.each(chosen.map((scenario) => [scenario.name, scenario] as const))(
     'responds like Kafka in the scenario "%s"',
     async (name, scenario) => {
-      const notes = await ScenarioClient.answersTo(scenario, cluster.nodes);
+      const notes = await ScenarioClient.runScenario(scenario, cluster.nodes);
       const differences = compareResponses(name, notes, recording.get(name) ?? []);
       expect(
         mergeDifferencesAcrossVersions(differences.filter((each) => findKnownDifferenceReason(each) === null)),

@@ -205,7 +205,7 @@ export class ClientFleet {
     // Most runs upgrade kraft.version before the faults start. The others upgrade it during the faults, where the
     // upgrade can take a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
-    if (isFirst) await this.#voterAdmin.makeDynamic();
+    if (isFirst) await this.#voterAdmin.enableVoterChanges();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
   }
 
@@ -364,9 +364,9 @@ export class ClientFleet {
    * Pauses (true) or resumes (false) the client that moves replicas between log directories. Pausing lets the cluster
    * recover. Resuming also restarts voter changes if they were paused.
    */
-  rest(isResting: boolean): void {
-    if (this.#mover !== null) this.#mover.isResting = isResting;
-    if (this.#voterAdmin !== null && !isResting) this.#voterAdmin.isResting = false;
+  setPaused(isPaused: boolean): void {
+    if (this.#mover !== null) this.#mover.isPaused = isPaused;
+    if (this.#voterAdmin !== null && !isPaused) this.#voterAdmin.isPaused = false;
   }
 
   progress(): Progress {
@@ -375,7 +375,7 @@ export class ClientFleet {
     for (const event of events) {
       if (event.type === 'acknowledged') acknowledged.set(event.producer, (acknowledged.get(event.producer) ?? 0) + 1);
     }
-    const trimCount = this.#trimmer?.answeredCount ?? 0;
+    const trimCount = this.#trimmer?.successCount ?? 0;
     const voterChangeCount = this.#voterAdmin?.doneCount ?? 0;
     const copiesEnds = highestHighWatermarks(events, copiesTopic);
     return { acknowledged, eventCount: events.length, trimCount, voterChangeCount, copiesEnds };
@@ -397,7 +397,7 @@ export class ClientFleet {
       return false;
     }
     this.waitingFor = 'an answer to DeleteRecords';
-    if (this.#trimmer !== null && this.#trimmer.answeredCount === before.trimCount) return false;
+    if (this.#trimmer !== null && this.#trimmer.successCount === before.trimCount) return false;
     this.waitingFor = 'a change of the voters';
     const isChanging = this.#options.voters === 'changing';
     if (isChanging && this.#voterAdmin?.doneCount === before.voterChangeCount) return false;
@@ -498,7 +498,7 @@ export class ClientFleet {
     this.#isEnding = true;
     this.#adminClient.stop();
     for (const client of this.#producerClients) client.stop();
-    this.waitingFor = 'the fate of every record';
+    this.waitingFor = 'the outcome of every record';
     await this.until(() => [...this.#producers.values()].every((producer) => producer.isDone));
     await this.#endSharing(isSharingLost);
     this.waitingFor = 'all orders to be copied';
@@ -507,7 +507,7 @@ export class ClientFleet {
     for (const client of this.#consumerProtocolClients.slice(1)) client.stop();
     const [copier] = this.#copiers;
     if (copier !== undefined) {
-      copier.isInHurry = true;
+      copier.isDraining = true;
       if (!isCopyingLost) await this.until(() => copier.hasCaughtUp);
     }
     this.#copierClients[0]?.stop();
@@ -524,7 +524,7 @@ export class ClientFleet {
     await Promise.all(this.#copierLoops);
     for (const client of [...this.#memberClients, ...this.#readerClients]) client.stop();
     this.#watcher.stop();
-    this.waitingFor = 'the administrator to be answered';
+    this.waitingFor = 'the admin clients to finish';
     await this.#adminLoop;
     await this.#recreatorLoop;
     await this.#settingsLoop;

@@ -75,7 +75,7 @@ export class FaultApplier {
    * Applies the faults that are waiting for this trigger event. `other` is the broker that a request was sent to, if
    * any.
    */
-  onMoment(broker: number, moment: TriggerEvent, other: number | null = null): void {
+  onTrigger(broker: number, moment: TriggerEvent, other: number | null = null): void {
     this.#trigger(broker, moment, other);
   }
 
@@ -207,7 +207,7 @@ export class FaultApplier {
       case 'no-descriptors':
         disk.fault = diskFaults[kind];
         disk.faultUnder = null;
-        brokers.excuse(broker);
+        brokers.allowExit(broker);
         return () => {
           disk.fault = null;
           this.#restartIfDirectoryFailed(broker);

@@ -59,7 +59,7 @@ export class HistoryRecorder {
    * One message for each time that a fetch from a recreated topic returned a record of the deleted topic with the same
    * name.
    */
-  readonly ghosts: string[] = [];
+  readonly staleTopicRecords: string[] = [];
   /** Called for each acknowledged record, so that the run can check the ISR size at that moment. */
   onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
     () => undefined;

@@ -61,13 +61,17 @@ export class PartitionStateHistory {
    * Returns:
    * - `inSync`: a partition's leader and ISR after each of its changes.
    * - `registrations`: the broker registrations.
-   * - `hasty`: the reassignments that completed before the required replicas were in sync (see `hasArrived`).
+   * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see `hasArrived`).
    */
-  read(): { readonly inSync: IsrSnapshot[]; readonly registrations: Registration[]; readonly hasty: string[] } {
+  read(): {
+    readonly inSync: IsrSnapshot[];
+    readonly registrations: Registration[];
+    readonly completedEarly: string[];
+  } {
     const state: Partitions = { names: new Map(), partitions: new Map() };
     const inSync: IsrSnapshot[] = [];
     const registrations: Registration[] = [];
-    const hasty: string[] = [];
+    const completedEarly: string[] = [];
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
       // Move broker registrations to the front of their batch. The controller writes a registration after the partition
@@ -79,15 +83,17 @@ export class PartitionStateHistory {
         const fact = applyRecord(state, record);
         if (fact !== null) {
           inSync.push({ ...fact, atMs });
-          if (fact.isHasty) {
+          if (fact.isCompletedEarly) {
             const { topic, partition, replicas, inSyncReplicas } = fact;
-            hasty.push(`${topic}-${partition}: replicas ${replicas.join(',')}, in sync ${inSyncReplicas.join(',')}`);
+            completedEarly.push(
+              `${topic}-${partition}: replicas ${replicas.join(',')}, in sync ${inSyncReplicas.join(',')}`,
+            );
           }
         }
         if (record.name === 'RegisterBrokerRecord') registrations.push({ broker: record.value.brokerId, atMs });
       }
     }
-    return { inSync, registrations, hasty };
+    return { inSync, registrations, completedEarly };
   }
 
   #passedAtMs(offset: number): number {
@@ -116,7 +122,7 @@ function applyRecord({ names, partitions }: Partitions, record: MetadataRecord):
       isMoving: false,
     };
     partitions.set(`${topicId} ${partition}`, known);
-    return toSnapshot(known, { isUnclean: false, isHasty: false });
+    return toSnapshot(known, { isUnclean: false, isCompletedEarly: false });
   }
   if (record.name !== 'PartitionChangeRecord') return null;
   const { topicId, partitionId, leader, isr, eligibleLeaderReplicas, replicas } = record.value;
@@ -137,9 +143,9 @@ function applyRecord({ names, partitions }: Partitions, record: MetadataRecord):
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }
-  const isHasty = !known.isMoving && !hasArrived(known);
+  const isCompletedEarly = !known.isMoving && !hasArrived(known);
   if (!known.isMoving) known.settled = known.replicas;
-  return toSnapshot(known, { isUnclean, isHasty });
+  return toSnapshot(known, { isUnclean, isCompletedEarly });
 }
 
 /**
@@ -153,7 +159,7 @@ function hasArrived({ replicas, settled, inSync }: PartitionState): boolean {
 
 function toSnapshot(
   { topic, partition, leader, leaderEpoch, inSync, eligible, replicas }: PartitionState,
-  changed: { readonly isUnclean: boolean; readonly isHasty: boolean },
+  changed: { readonly isUnclean: boolean; readonly isCompletedEarly: boolean },
 ) {
   const inSyncReplicas = [...inSync, ...eligible];
   return { topic, partition, leader, leaderEpoch, inSyncReplicas, eligibleOnly: eligible, replicas, ...changed };

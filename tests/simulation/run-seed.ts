@@ -165,11 +165,11 @@ class SeedRun {
           this.#collectCommitted();
         }
       },
-      onRunning: (broker) => this.#faults.onMoment(broker, 'broker.running'),
+      onRunning: (broker) => this.#faults.onTrigger(broker, 'broker.running'),
       onCleanMarkerReappeared: (broker) =>
         this.#violation(
           'clean-note-back',
-          `broker ${broker} ran, lost its power, and its disk says it stopped in order`,
+          `broker ${broker} ran, lost its power, and its disk is marked as shut down cleanly`,
         ),
       onNewDisk: (broker) => {
         this.#checks.onNewDisk(broker);
@@ -193,13 +193,13 @@ class SeedRun {
     };
     world.network.onData = (from, to, bytes) => {
       const sent = detectRequestTrigger(bytes);
-      if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onMoment(from, sent, to);
+      if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onTrigger(from, sent, to);
     };
-    this.#history.onEnding = (coordinator) => this.#faults.onMoment(coordinator, 'transaction.ending');
-    this.#history.onRecordsDeleted = (leader) => this.#faults.onMoment(leader, 'records.deleted');
+    this.#history.onEnding = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
+    this.#history.onRecordsDeleted = (leader) => this.#faults.onTrigger(leader, 'records.deleted');
     const directories = plan.hasTwoDirectories ? [primaryLogDirectory, secondaryLogDirectory] : [];
     const { voters, isVoterAdminPatient, sideTopics } = plan;
-    const onVoterLeaving = (leader: number): void => this.#faults.onMoment(leader, 'voter.leaving');
+    const onVoterLeaving = (leader: number): void => this.#faults.onTrigger(leader, 'voter.leaving');
     const quorumOptions = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
     const clientOptions = { random, history: this.#history, note, directories, sideTopics, ...quorumOptions };
     this.#clients = new ClientFleet({ world, brokerIds: this.#brokers.ids, ...clientOptions });
@@ -232,13 +232,13 @@ class SeedRun {
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
       if (!(error instanceof RunStalled)) this.#violation('simulation-failed', text);
     }
-    const { inSync, uncleanEnds, hasty } = this.#readMetadata();
-    for (const each of hasty) this.#violation('move-ended-early', each);
+    const { inSync, uncleanEnds, completedEarly } = this.#readMetadata();
+    for (const each of completedEarly) this.#violation('move-ended-early', each);
     this.#history.inSync.push(...inSync);
     this.#history.uncleanEnds.push(...uncleanEnds);
     this.#checkPositions();
     this.#checkRefused();
-    for (const ghost of this.#history.ghosts) this.#violation('ghost-record', ghost);
+    for (const ghost of this.#history.staleTopicRecords) this.#violation('ghost-record', ghost);
     const checked = checkHistory(this.#history.history);
     for (const { rule, topic, partition, message } of checked.violations) {
       this.#violation(rule, `${topic}-${partition}: ${message}`);
@@ -258,7 +258,7 @@ class SeedRun {
 
   /** Clears all faults, and waits until the cluster has recovered and the workloads make progress. */
   async #recover(): Promise<void> {
-    this.#clients.rest(true);
+    this.#clients.setPaused(true);
     this.#faults.end();
     const progress = this.#clients.progress();
     await this.#settle(
@@ -266,7 +266,7 @@ class SeedRun {
       async () => {
         await this.#clients.until(() => this.#brokers.areAllRunning);
         await this.#waitUntilRecovered();
-        this.#clients.rest(false);
+        this.#clients.setPaused(false);
         const facts = { ...this.#history.history, ...this.#readMetadata() };
         const isCopyingLost = copierTopics.some((topic) => mayHaveLostRecords(topic, facts));
         await this.#clients.until(() => this.#clients.hasProgressedSince(progress, isCopyingLost));
@@ -334,14 +334,14 @@ class SeedRun {
    */
   #readMetadata(): Pick<ClientHistory, 'inSync'> & {
     readonly uncleanEnds: readonly UncleanShutdown[];
-    readonly hasty: string[];
+    readonly completedEarly: string[];
   } {
-    const { inSync, registrations, hasty } = this.#metadata.read();
+    const { inSync, registrations, completedEarly } = this.#metadata.read();
     const uncleanEnds = registrations.filter(({ broker, atMs }) => {
       const start = this.#starts.findLast((each) => each.broker === broker && each.atMs <= atMs);
       return start?.isClean === false;
     });
-    return { inSync, uncleanEnds, hasty };
+    return { inSync, uncleanEnds, completedEarly };
   }
 
   async #waitUntilRecovered(): Promise<void> {
@@ -376,7 +376,7 @@ class SeedRun {
       const log = this.#history.logs.find((each) => each.topic === topic && each.partition === partition);
       const isWritten = log?.records.some((record) => record.producer === producer && record.number === number);
       if (isWritten !== true || this.#checks.remembersSinceMs(leader, `${topic}-${partition}`) >= firstSentMs) continue;
-      const what = `${topic}-${partition}: ${producer}#${number} stands there`;
+      const what = `${topic}-${partition}: ${producer}#${number} is in the log`;
       this.#violation('repeat-refused', `${what}; broker ${leader} refused its repetition as out of order`);
     }
   }

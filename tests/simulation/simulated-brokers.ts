@@ -210,7 +210,7 @@ export class SimulatedBrokers {
     });
   }
 
-  excuse(id: number): void {
+  allowExit(id: number): void {
     this.#allowedToExit.add(id);
   }
 

@@ -32,7 +32,7 @@ type Suite = {
    * True if the example runs `highwater up` as a child process. This script then also checks that killing the test
    * runner stops the cluster.
    */
-  readonly isBound: boolean;
+  readonly spawnsCli: boolean;
 };
 
 const checkout = process.cwd();
@@ -61,7 +61,7 @@ const suites: Readonly<Record<string, (path: string) => Suite>> = {
       run(path, 'venv/bin/pip', 'install', '-q', 'pytest', 'confluent-kafka');
     },
     test: [join(path, 'venv/bin/pytest'), '-q'],
-    isBound: true,
+    spawnsCli: true,
   }),
   go: (path) => ({
     files: { 'orders_test.go': 'orders_test.go' },
@@ -70,25 +70,25 @@ const suites: Readonly<Record<string, (path: string) => Suite>> = {
       run(path, 'go', 'mod', 'tidy');
     },
     test: ['go', 'test', '-count=1', './...'],
-    isBound: true,
+    spawnsCli: true,
   }),
   junit: (path) => ({
     files: { 'OrdersTest.java': 'src/test/java/OrdersTest.java' },
     prepare: () => writeFileSync(join(path, 'pom.xml'), pom),
     test: ['mvn', '-q', '-B', 'test'],
-    isBound: true,
+    spawnsCli: true,
   }),
   vitest: (path) => ({
     files: { 'orders.vitest.test.ts': 'orders.test.ts' },
     prepare: () => nodeProject(path, 'vitest@3'),
     test: ['npx', 'vitest', 'run'],
-    isBound: false,
+    spawnsCli: false,
   }),
   jest: (path) => ({
     files: { 'orders.jest.test.js': 'orders.test.js' },
     prepare: () => nodeProject(path, 'jest@30'),
     test: ['npx', 'jest'],
-    isBound: false,
+    spawnsCli: false,
   }),
 };
 
@@ -163,7 +163,7 @@ try {
       const [code, output] = await test(path, suite.test).done;
       if (code !== 0) throw new Error(output);
     });
-    if (suite.isBound) await check(`${name}: killed, nothing is left`, () => killRunnerMidTest(path, suite));
+    if (suite.spawnsCli) await check(`${name}: killed, nothing is left`, () => killRunnerMidTest(path, suite));
   }
   if ((wanted.length === 0 && process.getuid?.() === 0) || wanted.includes('namespace')) {
     await check('a client in a network namespace of its own', () => checkClientInNamespace(checkout));

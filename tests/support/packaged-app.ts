@@ -51,7 +51,7 @@ export type PackagedApp = {
 
 export async function packageAppWithStubElectron(directory: string): Promise<PackagedApp> {
   const stub = writeStub(join(directory, 'electron'));
-  const { told, env } = writeDebianStub(directory);
+  const { argumentsFile, env } = writeDebianStub(directory);
   const { built, log } = await runElectronBuilder(stub, directory, ['deb'], env);
   const resources = join(built, 'resources');
   const extractedApp = join(directory, 'app', 'app.asar');
@@ -63,7 +63,7 @@ export async function packageAppWithStubElectron(directory: string): Promise<Pac
     unpacked,
     resources: readdirSync(resources),
     fuses: readFuses(join(built, 'highwater')),
-    debian: readFileSync(told, 'utf8').split('\n'),
+    debian: readFileSync(argumentsFile, 'utf8').split('\n'),
     main: join(extractedApp, 'dist/electron/main.cjs'),
   };
 }
@@ -99,10 +99,10 @@ function writeStub(directory: string): string {
 }
 
 /** Writes an fpm stub that records its arguments. Without it, electron-builder would download fpm. */
-function writeDebianStub(directory: string): { told: string; env: Readonly<Record<string, string>> } {
-  const [told, program] = [join(directory, 'debian-arguments'), join(directory, 'fpm')];
-  writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$@" > '${told}'\n`, { mode: 0o755 });
-  return { told, env: { CUSTOM_FPM_PATH: program } };
+function writeDebianStub(directory: string): { argumentsFile: string; env: Readonly<Record<string, string>> } {
+  const [argumentsFile, program] = [join(directory, 'debian-arguments'), join(directory, 'fpm')];
+  writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$@" > '${argumentsFile}'\n`, { mode: 0o755 });
+  return { argumentsFile, env: { CUSTOM_FPM_PATH: program } };
 }
 
 function runBuilder(options: readonly string[], env: Readonly<Record<string, string>>): Promise<string> {

@@ -61,7 +61,7 @@ export class ReplicaNode {
   readonly replicas: ReplicaManager;
   brokerEpoch = -1;
   /** Whether this node and the controller can reach each other. */
-  hearsController = true;
+  canReachController = true;
   private readonly world: SimulatedWorld;
 
   constructor(cluster: ReplicaCluster, id: BrokerId) {
@@ -147,7 +147,7 @@ export class ReplicaNode {
   }
 
   isAlive(): boolean {
-    return this.hearsController && this.world.isAlive(this.id);
+    return this.canReachController && this.world.isAlive(this.id);
   }
 
   applyChanges(changes: Parameters<ReplicaManager['applyChanges']>[0]): void {

@@ -80,7 +80,7 @@ export class ScriptedController {
   isReachable = true;
   private readonly world: SimulatedWorld;
   private readonly topicNames = new Map<TopicId, string>();
-  private readonly nodes = new Map<BrokerId, { node: ScriptedControllerNode; told: number }>();
+  private readonly nodes = new Map<BrokerId, { node: ScriptedControllerNode; deliveredCount: number }>();
   private readonly config: LogConfig;
   private nextEpoch = 100;
 
@@ -97,7 +97,7 @@ export class ScriptedController {
   register(node: ScriptedControllerNode, endpoint: BrokerEndpoint): number {
     const epoch = this.nextEpoch++;
     node.view.config = this.config;
-    this.nodes.set(node.id, { node, told: 0 });
+    this.nodes.set(node.id, { node, deliveredCount: 0 });
     this.setBroker(node.id, { epoch, isFenced: false, endpoint });
     return epoch;
   }
@@ -182,13 +182,13 @@ export class ScriptedController {
           reject(new Error('the controller does not answer'));
           return;
         }
-        const response = this.judge(request);
+        const response = this.handleAlterPartition(request);
         this.later(() => resolve(response));
       });
     });
   }
 
-  private judge(request: AlterPartitionRequest): AlterPartitionResponse {
+  private handleAlterPartition(request: AlterPartitionRequest): AlterPartitionResponse {
     const broker = this.brokers.get(toBrokerId(request.brokerId));
     if (broker === undefined || broker.epoch !== request.brokerEpoch) {
       return { throttleTimeMs: 0, errorCode: ErrorCode.STALE_BROKER_EPOCH, topics: [] };
@@ -197,7 +197,7 @@ export class ScriptedController {
       topicId,
       partitions: partitions.map((requested) => {
         const known = this.partitions.get(`${topicId}:${requested.partitionIndex}`);
-        const errorCode = this.judgeOne(toBrokerId(request.brokerId), known, requested);
+        const errorCode = this.validatePartition(toBrokerId(request.brokerId), known, requested);
         const now =
           errorCode === ErrorCode.NONE && known !== undefined
             ? this.change(
@@ -220,7 +220,7 @@ export class ScriptedController {
     return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, topics };
   }
 
-  private judgeOne(
+  private validatePartition(
     from: BrokerId,
     known: PartitionAssignment | undefined,
     requested: AlterPartitionRequest['topics'][number]['partitions'][number],
@@ -264,18 +264,18 @@ export class ScriptedController {
   private setPartition(partition: PartitionAssignment): PartitionAssignment {
     this.partitions.set(`${partition.topicId}:${partition.partition}`, partition);
     this.history.push({ partition });
-    this.spread();
+    this.scheduleDelivery();
     return partition;
   }
 
   private setBroker(brokerId: BrokerId, registration: Registration): void {
     this.brokers.set(brokerId, registration);
     this.history.push({ brokerId, registration });
-    this.spread();
+    this.scheduleDelivery();
   }
 
-  private spread(): void {
-    for (const id of this.nodes.keys()) this.later(() => this.tell(id));
+  private scheduleDelivery(): void {
+    for (const id of this.nodes.keys()) this.later(() => this.deliverChanges(id));
   }
 
   private later(action: () => void): void {
@@ -283,12 +283,12 @@ export class ScriptedController {
   }
 
   /** Delivers all changes that a node has not seen yet, as one delta. */
-  private tell(id: BrokerId): void {
+  private deliverChanges(id: BrokerId): void {
     const state = this.nodes.get(id);
     if (state === undefined || !state.node.isAlive() || !this.isReachable) return;
     const { node } = state;
-    const news = this.history.slice(state.told);
-    state.told = this.history.length;
+    const news = this.history.slice(state.deliveredCount);
+    state.deliveredCount = this.history.length;
     const changed = new Map<string, PartitionAssignment>();
     const removed: { topic: string; topicId: TopicId; partition: PartitionId }[] = [];
     for (const change of news) {
@@ -316,6 +316,6 @@ export class ScriptedController {
   /** Makes the controller reachable again and delivers the changes that the nodes missed. */
   reconnect(): void {
     this.isReachable = true;
-    this.spread();
+    this.scheduleDelivery();
   }
 }

@@ -128,18 +128,16 @@ try {
     await writeRound(running(), 1);
     await expectRecords(running(), 1);
   });
-  await check('a frozen broker answers nobody, and goes on', () => freeze(running()));
-  await check('a killed broker is missed by nobody, and comes back', async () => {
+  await check('a frozen broker responds only after it resumes', () => freeze(running()));
+  await check('writes continue while a broker is killed, and it restarts', async () => {
     await running().broker('kill', 2);
     await writeRound(running(), 2);
     await running().broker('start', 2);
   });
   await check('compaction', () => compact(running()));
-  await check('a topic that is deleted right after it was written, and made anew', () =>
-    deleteTopicRepeatedly(running()),
-  );
+  await check('deleting and recreating a topic right after a write', () => deleteTopicRepeatedly(running()));
   await check('the page', () => showPage(running().ready.uiUrl ?? ''));
-  await check('all killed, and started again on the same data', async () => {
+  await check('restart after all processes were killed', async () => {
     await running().kill();
     cluster = await SmokeTestCluster.up(system, 'data');
     await expectRecords(cluster, 2);

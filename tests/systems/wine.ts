@@ -28,7 +28,7 @@ export function setUpWineSystem(given: string): SystemUnderTest {
   const wine = (...args: string[]): void =>
     void execFileSync('wine', args, { env: { ...process.env, ...environment }, stdio: 'ignore' });
   if (!existsSync(join(prefix, 'drive_c'))) {
-    console.log(`makes Windows' folders in ${prefix}`);
+    console.log(`Creating the Wine prefix in ${prefix}`);
     wine('wineboot', '--init');
     wine('winecfg', '-v', 'win10');
   }
@@ -54,7 +54,7 @@ function requireWine(): void {
   if (process.getuid?.() !== 0 || !isInstalled('apt-get')) {
     throw new Error(`Wine is missing. Install it, on Debian and Ubuntu with: sudo apt-get ${install.join(' ')}`);
   }
-  console.log('installs Wine');
+  console.log('Installing Wine');
   execFileSync('apt-get', ['update', '-qq'], { stdio: 'ignore' });
   execFileSync('apt-get', install, { stdio: 'ignore' });
 }
@@ -64,7 +64,7 @@ function fetchNode(target: string): void {
   if (program === undefined) {
     throw new Error('micromamba is missing: it fetches Node.js for Windows. Or unpack that into the folder as node/');
   }
-  console.log(`fetches Node.js ${nodeVersion} for Windows`);
+  console.log(`Downloading Node.js ${nodeVersion} for Windows`);
   const args = [
     'create',
     '-y',

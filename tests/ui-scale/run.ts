@@ -79,7 +79,7 @@ try {
   const supervisor = app.ready.supervisorPid;
   await pause(5_000);
 
-  row('Others used, before the start', `${others.toFixed(0)} % of a core`);
+  row('Background CPU load before the start', `${others.toFixed(0)} % of a core`);
   const closed = await cpuOver(brokers, supervisor);
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
   const session = await page.context().newCDPSession(page);
@@ -100,7 +100,7 @@ try {
   row('Brokers, UI closed → open', `${closed.brokers.toFixed(1)} → ${open.brokers.toFixed(1)} % of a core`);
   row('Supervisor, UI closed → open', `${closed.supervisor.toFixed(1)} → ${open.supervisor.toFixed(1)} % of a core`);
   row('Pushed to the page', `${((after.bytes - before.bytes) / 1024 / seconds).toFixed(0)} KB/s`);
-  row('Pushes', `${((after.messages - before.messages) / seconds).toFixed(1)} a second`);
+  row('Pushes', `${((after.messages - before.messages) / seconds).toFixed(1)} per second`);
   row('Page, main thread', `${((100 * (after.taskSeconds - before.taskSeconds)) / seconds).toFixed(1)} % of a core`);
   row('Page, heap', `${(after.heapBytes / 1024 / 1024).toFixed(0)} MB`);
 
@@ -131,7 +131,7 @@ async function scrolling(page: Page, session: CDPSession, name: string, selector
   const perSecond = frames.count / (scrollMs / 1000);
   row(
     name,
-    `${perSecond.toFixed(0)} frames/s; median ${frames.p50.toFixed(1)}, p95 ${frames.p95.toFixed(1)}, worst ${frames.worst.toFixed(0)} ms; work ${work.toFixed(1)} ms a frame; all processes ${busy.toFixed(0)} % of a core`,
+    `${perSecond.toFixed(0)} frames/s; median ${frames.p50.toFixed(1)}, p95 ${frames.p95.toFixed(1)}, worst ${frames.worst.toFixed(0)} ms; work ${work.toFixed(1)} ms per frame; all processes ${busy.toFixed(0)} % of a core`,
   );
 }
 

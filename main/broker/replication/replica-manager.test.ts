@@ -218,7 +218,7 @@ describe('replication', () => {
     cluster.world.heal(1, 900);
     // The controller elects another leader, and the old leader (node 1) never receives that metadata.
     const isolatedNode = cluster.node(1);
-    isolatedNode.hearsController = false;
+    isolatedNode.canReachController = false;
     cluster.controller.fence(toBrokerId(1));
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 100);
     const stale = watch(cluster.produce(1, ['stale'], { timeoutMs: 5000 }));
@@ -226,7 +226,7 @@ describe('replication', () => {
     expect(row.errorCode).toBe(0);
     await cluster.world.runFor(4000);
     expect(stale.row).toBeNull();
-    isolatedNode.hearsController = true;
+    isolatedNode.canReachController = true;
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runFor(3000);

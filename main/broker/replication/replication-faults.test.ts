@@ -79,7 +79,7 @@ class Run {
         if (this.down.size > 0 || this.cutOff.size > 0) return;
         this.cutOff.add(id);
         for (const other of nodeIds) if (other !== id) world.cutBoth(id, other);
-        cluster.node(id).hearsController = false;
+        cluster.node(id).canReachController = false;
         world.at(world.nowMs + 100, () => {
           if (this.cutOff.has(id)) controller.fence(toBrokerId(id));
         });
@@ -102,7 +102,7 @@ class Run {
     const { cluster } = this;
     cluster.world.healAll();
     for (const id of this.cutOff) {
-      cluster.node(id).hearsController = true;
+      cluster.node(id).canReachController = true;
       cluster.controller.unfence(toBrokerId(id));
     }
     this.cutOff.clear();

@@ -175,7 +175,7 @@ async function ready(members: readonly Member[]): Promise<void> {
   for (const member of members) {
     await pollUntil(`node ${member.id} to see all`, 90_000, async () => {
       if (member.process?.exitCode !== null) throw new Error(`node ${member.id} ended`);
-      return (await ClusterObserver.seesAll(member, members.length)) ? true : null;
+      return (await ClusterObserver.listsAllBrokers(member, members.length)) ? true : null;
     });
   }
 }

@@ -42,12 +42,12 @@ const figure = (key: string, title: string, unit: BenchmarkMetric['unit']): Benc
 });
 const fetching = figure('silent-fetch', `largest broker, ${silentClients} consumers that never read`, 'MB');
 const asking = figure('silent-configs', `the same with ${silentClients} clients that asked for settings`, 'MB');
-const beside = figure('beside-silent', 'a client beside them: longest wait for Metadata', 'ms');
+const beside = figure('beside-silent', 'another client: longest wait for Metadata', 'ms');
 const refusing = figure('damaged-cpu', `${damagedRequests} damaged requests`, 'CPU s');
-const besideDamaged = figure('beside-damaged', 'a client beside them: longest wait', 'ms');
+const besideDamaged = figure('beside-damaged', 'another client: longest wait', 'ms');
 
-const bounded = figure('answers-bounded', 'answers through one server, counted', 'CPU s/GB');
-const unbounded = figure('answers-unbounded', 'the same, not counted', 'CPU s/GB');
+const bounded = figure('answers-bounded', 'responses with the memory limit', 'CPU s/GB');
+const unbounded = figure('answers-unbounded', 'responses without the memory limit', 'CPU s/GB');
 
 function framesOf<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>): Buffer {
   return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'hostile' }, request).chunks);

@@ -14,7 +14,7 @@ import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts'
 
 const single: BenchmarkMetric = {
   key: 'steady-single',
-  title: 'broker CPU for 75,000 records, one a request',
+  title: 'broker CPU for 75,000 records, one per request',
   unit: 'CPU s',
   better: 'less',
 };

@@ -22,7 +22,7 @@ export function compareResponses(
   const known = new Map(kafkas.map(({ step, answer }) => [step, answer]));
   const found = ours.flatMap(({ step, answer }): ResponseDifference[] => {
     const at = `${scenario} / ${step}`;
-    if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
+    if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'request not sent' }];
     const theirs = known.get(step);
     // A missing response is recorded as a string, such as "no answer". The types therefore differ if only one cluster
     // responded.
@@ -35,7 +35,7 @@ export function compareResponses(
     ...found,
     ...left.map(({ step, answer }) => ({
       at: `${scenario} / ${step}`,
-      ours: 'was not asked',
+      ours: 'request not sent',
       kafkas: JSON.stringify(answer),
     })),
   ];

@@ -95,7 +95,7 @@ async function runScenariosOnCluster(
   try {
     for (const scenario of chosen) {
       const startedMs = performance.now();
-      recording.set(scenario.name, await ScenarioClient.answersTo(scenario, cluster.nodes));
+      recording.set(scenario.name, await ScenarioClient.runScenario(scenario, cluster.nodes));
       console.log(`  ${cluster.name}: ${scenario.name} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
     }
   } finally {
@@ -111,7 +111,7 @@ function report(differences: readonly ResponseDifference[], count: number, inclu
     if (reason !== null) console.log(`    ${reason}`);
   }
   const explained = differences.length - unexplained.length;
-  console.log(`${count} answers, ${unexplained.length} differences, ${explained} more with a reason`);
+  console.log(`${count} responses, ${unexplained.length} unexplained differences, ${explained} intentional`);
   return unexplained.length === 0 ? 0 : 1;
 }
 

@@ -63,7 +63,7 @@ export class ScenarioClient {
     this.#normalizer = new ResponseNormalizer(nodes);
   }
 
-  static async answersTo(scenario: RequestScenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
+  static async runScenario(scenario: RequestScenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
     const side = new ScenarioClient(nodes, scenario.asker);
     try {
       await scenario.run(side);

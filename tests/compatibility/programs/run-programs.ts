@@ -71,7 +71,7 @@ export async function runProgram(
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     const missing = error instanceof MissingPrerequisiteError ? why : `could not be prepared: ${why}`;
-    options.log(`${name} is not here: ${missing}`);
+    options.log(`${name} is not available: ${missing}`);
     return { name, version: null, missing };
   } finally {
     rmSync(directory, { recursive: true, force: true });

@@ -42,7 +42,7 @@ async function run(random: Random): Promise<number> {
   const corrupter = new ResponseCorrupter(random);
   corrupter.allowsCorruption = keepsHighWatermarkSafe;
   const cluster = new SimulatedCluster(random.below(1e9), 3);
-  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
+  cluster.afterEvent = () => watch.afterEvent(cluster.world.nowMs);
   cluster.wrapRuntime = (runtime) => ({
     ...runtime,
     network: createResponseCorruptingNetwork(runtime.network, corrupter),

@@ -40,7 +40,7 @@ async function run(random: Random): Promise<number> {
     wantsLogin ? withLogin : singleBrokerSettings,
     logins[0] ?? null,
   );
-  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
+  cluster.afterEvent = () => watch.afterEvent(cluster.world.nowMs);
   await cluster.startAll();
   const { clock, random: dice, network } = cluster.world.runtimeFor(doctorNode);
   const settings = { bootstrap: [{ host: 'node-1', port: clientPortOf(1) }], tls: null };

@@ -32,7 +32,7 @@ async function run(random: Random): Promise<number> {
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, singleBrokerSettings);
-  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
+  cluster.afterEvent = () => watch.afterEvent(cluster.world.nowMs);
   await cluster.startAll();
   const topics = ['orders', 'copies'].map((name) => ({ name, numPartitions: 3, replicationFactor: 1 }));
   await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });

@@ -23,14 +23,14 @@ export class CrashAndStallMonitor {
   }
 
   /** Call this after each simulated event, with the current virtual time. It detects stalls and retry loops. */
-  afterTurn(worldMs: number): void {
+  afterEvent(worldMs: number): void {
     this.#events++;
     if (worldMs - this.#secondFromMs >= 1000) [this.#secondFromMs, this.#events] = [worldMs, 0];
     if (this.#events === eventsPerSecondMax) throw new FuzzFinding('something tries again and again without a pause');
     const nowMs = readProcessCpuMs();
     const tookMs = nowMs - this.#busyFromMs;
     this.#busyFromMs = nowMs;
-    if (tookMs > stallMsMax) this.#problems.push(`a standstill of ${Math.round(tookMs)} ms`);
+    if (tookMs > stallMsMax) this.#problems.push(`stalled for ${Math.round(tookMs)} ms`);
   }
 
   /** Restarts the CPU timer, so that the test's own work does not count as a stall. */

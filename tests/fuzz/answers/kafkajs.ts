@@ -93,7 +93,7 @@ async function run(random: Random): Promise<number> {
       lastMs = nowMs;
       watch.begin();
       await new Promise((resolve) => setTimeout(resolve, turnMs));
-      watch.afterTurn(cluster.world.nowMs);
+      watch.afterEvent(cluster.world.nowMs);
     }
   };
   try {

@@ -43,7 +43,7 @@ type Open = { readonly startMs: number; readonly records: TransactionRecord[]; r
 const retryMs = 40;
 const attemptsMax = 150;
 const recordsMax = 5;
-const recordsMaxInHurry = 40;
+const recordsMaxWhileDraining = 40;
 const readAheadMax = 40;
 
 const retriable: ReadonlySet<number> = new Set([
@@ -80,7 +80,7 @@ export class TransactionalCopier {
   /**
    * Set once the input has stopped growing. The copier then uses larger transactions and does not pause between them.
    */
-  isInHurry = false;
+  isDraining = false;
 
   constructor(client: SimulatedClient, options: TransactionalCopierOptions, history: HistoryRecorder) {
     this.#client = client;
@@ -121,7 +121,7 @@ export class TransactionalCopier {
         await this.#begin();
         while (!this.#client.isStopped) {
           if (!(await this.#copySome())) await this.#client.sleep(pauseMs);
-          else if (!this.isInHurry) await this.#maybePauseBetween();
+          else if (!this.isDraining) await this.#maybePauseBetween();
         }
       } catch (error) {
         if (!(error instanceof FatalStepError)) throw error;
@@ -175,7 +175,7 @@ export class TransactionalCopier {
   async #copySome(): Promise<boolean> {
     if (this.#queue.length < readAheadMax) await this.#fetcher.poll();
     const { random } = this.#client;
-    const inputs = this.#queue.splice(0, 1 + random.below(this.isInHurry ? recordsMaxInHurry : recordsMax));
+    const inputs = this.#queue.splice(0, 1 + random.below(this.isDraining ? recordsMaxWhileDraining : recordsMax));
     if (inputs.length === 0) return false;
     const open: Open = { startMs: this.#client.nowMs, records: [], offsets: new Map() };
     this.#open = open;

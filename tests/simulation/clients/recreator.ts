@@ -121,7 +121,7 @@ export class TopicRecreator {
     const ghost = records.find((record) => record.producer !== writer);
     if (ghost !== undefined) {
       const what = `${recreatedTopic} of id ${topicId} is ${writer}; broker ${leader} shows ${ghost.producer}#${ghost.number}`;
-      this.#history.ghosts.push(`${what} at offset ${ghost.offset}`);
+      this.#history.staleTopicRecords.push(`${what} at offset ${ghost.offset}`);
     }
     return records.length;
   }

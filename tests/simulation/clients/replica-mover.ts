@@ -11,7 +11,7 @@ export class LogDirReplicaMover {
   readonly #topic: string;
   readonly #note: (text: string) => void;
   /** While true, moves in progress finish but no new ones start. */
-  isResting = false;
+  isPaused = false;
 
   constructor(client: SimulatedClient, topic: string, note: (text: string) => void) {
     this.#client = client;
@@ -23,7 +23,7 @@ export class LogDirReplicaMover {
     const { random } = this.#client;
     while (!this.#client.isStopped) {
       await this.#client.sleep(pauseMs * (0.5 + random.next()));
-      if (!this.isResting) await this.#move();
+      if (!this.isPaused) await this.#move();
     }
   }
 

@@ -36,7 +36,7 @@ export class SettingsAdmin {
 
   #begin(): Setting {
     const kind = clusterSettingKinds[this.#client.random.below(clusterSettingKinds.length)];
-    if (kind === undefined) throw new Error('there are kinds of settings');
+    if (kind === undefined) throw new Error('clusterSettingKinds is empty');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
     // If this kind allows only one setting per cluster, reuse the existing one.

@@ -12,7 +12,7 @@ export class RecordDeleter {
   readonly #topic: string;
   readonly #history: HistoryRecorder;
   /** The number of successful DeleteRecords responses. */
-  answeredCount = 0;
+  successCount = 0;
 
   constructor(client: SimulatedClient, topic: string, history: HistoryRecorder) {
     this.#client = client;
@@ -38,7 +38,7 @@ export class RecordDeleter {
     const response = await this.#client.request(leader.id, deleteRecordsApi, { topics, timeoutMs });
     const found = response?.topics[0]?.partitions[0];
     if (found?.errorCode !== ErrorCode.NONE) return;
-    this.answeredCount++;
+    this.successCount++;
     this.#history.onRecordsDeleted(leader.id);
     this.#history.recordsDeleted({ startMs, topic: this.#topic, partition, lowWatermark: found.lowWatermark });
   }

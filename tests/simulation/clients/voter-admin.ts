@@ -55,7 +55,7 @@ export class VoterAdmin {
   /** The number of confirmed changes. */
   doneCount = 0;
   /** While true, the admin keeps checking the quorum but changes no voters. */
-  isResting = false;
+  isPaused = false;
   #isResetDue = false;
   /** Violations found by the periodic checks. */
   readonly #violations: string[] = [];
@@ -81,13 +81,13 @@ export class VoterAdmin {
       }
       this.#checkQuorum(quorum);
       if (!quorum.isDynamic) await this.#upgradeKraftVersion(broker);
-      else if (!this.isResting) await this.#change(broker, quorum);
+      else if (!this.isPaused) await this.#change(broker, quorum);
       await this.#client.sleep(pauseMs * (0.5 + random.next()));
     }
   }
 
   /** Upgrades to kraft.version 1, which irreversibly enables voter changes. */
-  async makeDynamic(): Promise<void> {
+  async enableVoterChanges(): Promise<void> {
     for (;;) {
       const broker = this.#client.anyBroker();
       if ((await this.#describe(broker))?.isDynamic === true) return;
@@ -115,7 +115,7 @@ export class VoterAdmin {
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
-    this.isResting ||= this.#world.isPatient && this.#client.nowMs > askedMs + slowRemovalMs;
+    this.isPaused ||= this.#world.isPatient && this.#client.nowMs > askedMs + slowRemovalMs;
   }
 
   async #add(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
@@ -176,7 +176,9 @@ export class VoterAdmin {
     const wrong = [...this.#expected].filter(
       ([id, expected]) => expected !== null && leaderEpoch > expected.epoch && expected.votes !== votes(id),
     );
-    return wrong.map(([id]) => `node ${id} ${votes(id) ? 'votes again' : 'votes no more'} in the metadata quorum`);
+    return wrong.map(
+      ([id]) => `node ${id} ${votes(id) ? 'is a voter again' : 'is no longer a voter'} in the metadata quorum`,
+    );
   }
 
   /** The voters' directory ids, as reported by one broker. A node with a new disk counts as a different voter. */
