@@ -36,6 +36,11 @@ export function encodeHex(bytes: Uint8Array): string {
   return strictUtf8Decoder.decode(digits);
 }
 
+/** Formats 16 bytes as a UUID in its usual 8-4-4-4-12 form. */
+export function formatUuid(bytes: Uint8Array): string {
+  return encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+}
+
 const strictUtf8Decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**

@@ -133,6 +133,17 @@ export type Disk = {
   lock(path: string): { release(): void };
 };
 
+export type ConnectionReceivers = {
+  onData(chunk: Buffer): void;
+  /**
+   * Called after `onData`. The receiver may return its own buffer for the next read, which saves a copy, or null to
+   * use the default buffer.
+   */
+  roomForNext?(): Buffer | null;
+  onClose(reason: Error | null): void;
+  onDrain(): void;
+};
+
 /** A bidirectional byte stream. Data arrives in chunks with arbitrary boundaries. */
 export type Connection = {
   readonly remoteAddress: string;
@@ -144,16 +155,7 @@ export type Connection = {
    * that provided the connection. `onClose` is called exactly once. A chunk is valid only during `onData`, because its
    * memory is reused, so copy anything that must be kept.
    */
-  handle(receivers: {
-    onData(chunk: Buffer): void;
-    /**
-     * Called after `onData`. The receiver may return its own buffer for the next read, which saves a copy, or null to
-     * use the default buffer.
-     */
-    roomForNext?(): Buffer | null;
-    onClose(reason: Error | null): void;
-    onDrain(): void;
-  }): void;
+  handle(receivers: ConnectionReceivers): void;
   /**
    * Queues bytes in order. Returns false if the connection is closed or the peer is reading too slowly. Stop writing
    * then until `onDrain` is called.

@@ -1,6 +1,7 @@
 // Explains each cause that a probe can find, with a fix for the program's client library.
 
 import type { ProbeFinding } from '../../contract/probe-views.ts';
+import { capitalize } from '../timeline/format.ts';
 
 export type ProbeFailureCause =
   | 'commits-first'
@@ -231,7 +232,5 @@ function pick(advice: ByLibrary, { hints, hasExternalSink, usesShareGroup, onlyP
 /** Turns a trial's description, such as `killed after …`, into the start of a sentence. */
 function sentence(when: string | null): string {
   if (when === null) return 'The program was disturbed';
-  return /^(killed|stopped|frozen)/.test(when)
-    ? `The program was ${when}`
-    : when.charAt(0).toUpperCase() + when.slice(1);
+  return /^(killed|stopped|frozen)/.test(when) ? `The program was ${when}` : capitalize(when);
 }

@@ -3,6 +3,7 @@
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { capitalize } from '../timeline/format.ts';
 import { estimateFailureRate } from './explain.ts';
 import { programDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
 
@@ -94,8 +95,4 @@ function disturbStep(program: string, { moment }: ProbeMomentResult, { conversat
   const { disturbance, when, api } = moment;
   const isAtStart = conversation.find((step) => step.api === api)?.phase === 'start';
   return { program, by: disturbance, when, request: api, ...(isAtStart ? { atStart: true } : {}) };
-}
-
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -45,7 +45,7 @@ export function formatBytes(value: number | null): string {
     scaled /= 1000;
     unit += 1;
   }
-  const digits = unit === 0 || scaled >= 100 ? 0 : scaled >= 10 || unit === 1 ? 0 : 1;
+  const digits = unit <= 1 || scaled >= 10 ? 0 : 1;
   return `${scaled.toFixed(digits)} ${byteUnits[unit] ?? ''}`;
 }
 
@@ -120,4 +120,8 @@ export function formatList(items: readonly (number | string)[]): string {
 
 export function isrText(inSyncReplicas: readonly number[]): string {
   return `[${inSyncReplicas.join(', ')}]`;
+}
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -7,7 +7,7 @@ import type {
   ProbeReport,
   RecordOutcome,
 } from '../../contract/probe-views.ts';
-import { formatCount, formatDuration, plural } from './format.ts';
+import { formatCount, formatDuration, plural, capitalize } from './format.ts';
 
 /** Describes the common Kafka requests in plain words, in the present and in the past tense. */
 const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
@@ -38,7 +38,7 @@ function doing(api: string, when: ProbeMoment['when']): string {
 /** Describes a request, such as `Commits its offsets`. */
 export function requestText(api: string): string {
   const [present] = requestPhrases[api] ?? [`sends ${api}`];
-  return present.charAt(0).toUpperCase() + present.slice(1);
+  return capitalize(present);
 }
 
 /** Returns a short label for a disturbance, to be shown beside its request. */

@@ -10,7 +10,7 @@ import {
   type IncidentReport,
 } from '../../contract/incident-views.ts';
 import { classifyWriteOutage } from './client-gaps.ts';
-import { formatDuration, plural } from './format.ts';
+import { formatDuration, plural, capitalize } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 import { measureLabel, measureText } from './measure-words.ts';
 import { describeRehearsalOutcome } from './rehearsal-words.ts';
@@ -70,7 +70,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
 function toSentence(clauses: readonly Clause[]): readonly Clause[] {
   const parts = clauses.flatMap((clause, index): Clause[] => {
     const { text, tone } = clause;
-    if (index === 0) return [{ text: text.charAt(0).toUpperCase() + text.slice(1), tone }];
+    if (index === 0) return [{ text: capitalize(text), tone }];
     return [{ text: index === clauses.length - 1 ? ', and ' : ', ', tone: 'muted' }, clause];
   });
   return [...parts, { text: '.', tone: 'muted' }];

@@ -2,7 +2,7 @@
 // connection. While it has faults, the data in each direction passes through an `InFlightDataQueue`. As on a real
 // network, a fault shows up as delay or silence, not as an error.
 
-import type { Clock, Connection } from '../runtime.ts';
+import type { Clock, Connection, ConnectionReceivers } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { InFlightDataQueue, type InFlightSegment } from './flow.ts';
 import type { LinkDirection } from './link-direction.ts';
@@ -12,8 +12,6 @@ const outHeldBytesMax = 64 * 1024;
 /** Beyond this many undelivered incoming bytes, the socket is paused. */
 const inHeldBytesMax = 256 * 1024;
 
-type Receivers = Parameters<Connection['handle']>[0];
-
 export type DuplexLink = { readonly out: LinkDirection; readonly in: LinkDirection };
 
 export class FaultyConnection implements Connection {
@@ -22,7 +20,7 @@ export class FaultyConnection implements Connection {
   readonly #clock: Clock;
   readonly #base: Connection;
   readonly #classify: ((firstBytes: Buffer) => DuplexLink | null) | null;
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   #out: InFlightDataQueue | null = null;
   #in: InFlightDataQueue | null = null;
   #isClassified: boolean;
@@ -53,7 +51,7 @@ export class FaultyConnection implements Connection {
     return this.#base.tlsPeer ?? null;
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
@@ -122,7 +120,7 @@ export class FaultyConnection implements Connection {
     this.#unwatch = endWatch;
   }
 
-  #onData(chunk: Buffer, receivers: Receivers): void {
+  #onData(chunk: Buffer, receivers: ConnectionReceivers): void {
     if (!this.#isClassified) {
       this.#isClassified = true;
       const link = this.#classify?.(chunk) ?? null;

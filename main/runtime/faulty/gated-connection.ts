@@ -2,7 +2,7 @@
 // connection preserves order, so all data behind a held message waits too. While no `hold` fault is active, the
 // connection passes all data through and only tracks frame boundaries.
 
-import type { Connection } from '../runtime.ts';
+import type { Connection, ConnectionReceivers } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { FrameBoundaryTracker, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
 import type { HeldMessageControls, MessageInterceptor } from './message-gate.ts';
@@ -18,15 +18,13 @@ const unsentBytesMax = 64 * 1024;
 const awaitedRequestsMax = 100;
 const prefixBytes = 4;
 
-type Receivers = Parameters<Connection['handle']>[0];
-
 export class InterceptingConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #base: Connection;
   readonly #gate: MessageInterceptor;
   readonly #frameBoundaries = new FrameBoundaryTracker();
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   /**
    * The id of the `hold` fault that has intercepted a request on this connection, or null. That request and all later
    * data wait in `#unread`.
@@ -56,7 +54,7 @@ export class InterceptingConnection implements Connection {
     return this.#base.tlsPeer ?? null;
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
@@ -109,7 +107,7 @@ export class InterceptingConnection implements Connection {
     else this.#reportClose(this.#closed.reason);
   }
 
-  #onData(chunk: Buffer, receivers: Receivers): void {
+  #onData(chunk: Buffer, receivers: ConnectionReceivers): void {
     if (!this.#gate.isWaiting && this.#unread.length === 0) {
       this.#frameBoundaries.pass(chunk, null);
       receivers.onData(chunk);
@@ -199,7 +197,7 @@ export class InterceptingConnection implements Connection {
     if (this.#heldRequest !== null || this.#heldResponse !== null) this.destroy();
   }
 
-  #onClose(reason: Error | null, receivers: Receivers): void {
+  #onClose(reason: Error | null, receivers: ConnectionReceivers): void {
     for (const holdId of [this.#heldRequest, this.#heldResponse])
       if (holdId !== null) this.#gate.notifySenderClosed(holdId);
     // If a request is held, defer the close event. The data that the peer sent before closing must still be delivered

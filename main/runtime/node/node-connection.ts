@@ -2,7 +2,7 @@
 // Node's stream API, which allocates a buffer per read.
 
 import type { Socket } from 'node:net';
-import type { Connection } from '../runtime.ts';
+import type { Connection, ConnectionReceivers } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 
 /** Beyond this many buffered bytes, `write` returns false and the caller should wait for the drain event. */
@@ -14,13 +14,11 @@ export const writeBufferBytesMax = 64 * 1024;
  */
 const keepAliveIdleMs = 30_000;
 
-type Receivers = Parameters<Connection['handle']>[0];
-
 export class NodeConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #socket: Socket;
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   #error: Error | null = null;
   #isClosed = false;
   #isDrainAwaited = false;
@@ -62,7 +60,7 @@ export class NodeConnection implements Connection {
     return this.#receivers?.roomForNext?.() ?? null;
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
     if (this.#isClosed) setImmediate(() => receivers.onClose(this.#error));
   }

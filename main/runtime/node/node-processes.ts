@@ -9,6 +9,7 @@ import { readLockHolderPid } from './lock-file.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
 import { supportsSigstop, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
+import { signalProcess } from './program-guardian.ts';
 
 const v8Major = Number.parseInt(process.versions.v8);
 
@@ -125,14 +126,6 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
     },
     signal: (name) => child.exitCode === null && child.signalCode === null && signal(name),
   };
-}
-
-function signalProcess(pid: number, name: NodeJS.Signals): boolean {
-  try {
-    return process.kill(pid, name);
-  } catch {
-    return false;
-  }
 }
 
 function residentBytes(pid: number): number | null {

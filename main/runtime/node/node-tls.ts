@@ -4,7 +4,7 @@
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
-import type { Connection } from '../runtime.ts';
+import type { Connection, ConnectionReceivers } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { NodeConnection } from './node-connection.ts';
@@ -14,8 +14,6 @@ import { loadTlsModule, tlsErrorMessage, type NodeTlsContext } from './node-tls-
 const handshakeMsMax = 15_000;
 /** Beyond this many concurrent handshakes, the oldest is aborted. A normal handshake takes only milliseconds. */
 const handshakesMax = 256;
-
-type Receivers = Parameters<Connection['handle']>[0];
 
 export class TlsAcceptor {
   #server: Server;
@@ -111,7 +109,7 @@ class NodeTlsConnection implements Connection {
   readonly #raw: Socket;
   readonly #handshake: { begin(): void; ended(): void };
   #state: 'waiting' | 'shaking-hands' | 'secured' | 'ended' = 'waiting';
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   #inner: NodeConnection | null = null;
   #isPaused = false;
   #failure: NetworkError | null = null;
@@ -127,7 +125,7 @@ class NodeTlsConnection implements Connection {
     raw.on('close', () => setImmediate(() => this.#ended()));
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
   }
 

@@ -1,7 +1,7 @@
 // One end of a simulated TCP connection. Bytes arrive in order, after the link's delay. A cut link holds them back, as
 // packet loss would, and delivers them when it heals.
 
-import type { Connection } from '../runtime.ts';
+import type { Connection, ConnectionReceivers } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { NodeIncarnation } from './node-life.ts';
 
@@ -9,8 +9,6 @@ import type { NodeIncarnation } from './node-life.ts';
 const socketBufferBytes = 128 * 1024;
 /** Beyond this many bytes buffered in the sender, `write` signals backpressure. */
 const writeBufferBytesMax = 64 * 1024;
-
-type Receivers = Parameters<Connection['handle']>[0];
 
 export type TcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
@@ -30,7 +28,7 @@ export class SimulatedConnection implements Connection {
   readonly life: NodeIncarnation;
   readonly #wire: SegmentTransport;
   #peer: SimulatedConnection | null = null;
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   #isPaused = false;
   #isClosed = false;
   #isEnding = false;
@@ -66,7 +64,7 @@ export class SimulatedConnection implements Connection {
     return Math.max(0, this.#bytesInFlight - socketBufferBytes);
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
     if (this.#received.length > 0) this.life.after(() => this.#deliver());
   }

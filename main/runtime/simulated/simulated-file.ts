@@ -78,11 +78,6 @@ export class SimulatedFile {
     return this.#size;
   }
 
-  /** An upper bound on the bytes that a power loss would affect. */
-  get unsyncedBytes(): number {
-    return this.#durable === null ? this.#size - this.#syncedSize : this.#size;
-  }
-
   read(target: Uint8Array, targetStart: number, length: number, position: number): number {
     const end = Math.min(this.#size, position + length);
     if (end <= position) return 0;

@@ -1,6 +1,7 @@
 // Detects the format of a configuration, and flattens YAML and JSON, including Compose and Kubernetes files. Pure.
 
 import { LineCounter, parseAllDocuments } from 'yaml';
+import { decodeBase64 } from '../../core/bytes.ts';
 import { ClientConfigError, type ConfigDocument, type ConfigEntry } from './config-entry.ts';
 import { parseLineBasedConfig } from './parse-lines.ts';
 
@@ -171,7 +172,7 @@ function kubernetesResource(root: unknown): { readonly name: string; readonly co
 function decodeSecret(data: Mapping): Mapping {
   const decode = (base64: string): string => {
     try {
-      return new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+      return new TextDecoder().decode(decodeBase64(base64));
     } catch {
       return '<not Base64>';
     }

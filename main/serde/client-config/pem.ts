@@ -1,6 +1,7 @@
 // Normalizes certificates and keys to plain PEM. Accepts DER files and PEM that was indented, joined into one line,
 // escaped for JSON or Base64-encoded for a Kubernetes secret. Does not validate certificates. Pure.
 
+import { encodeBase64, decodeBase64 } from '../../core/bytes.ts';
 import { decodeTextFile } from '../file-text.ts';
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
@@ -9,7 +10,7 @@ const lineLetters = 64;
 /** Converts a certificate or key file to PEM text. Returns null if the file contains neither PEM nor DER. */
 export function fileToPem(bytes: Uint8Array): string | null {
   const label = derLabel(bytes);
-  return label === null ? normalizePemText(decodeTextFile(bytes)) : pemBlock(label, base64Of(bytes));
+  return label === null ? normalizePemText(decodeTextFile(bytes)) : pemBlock(label, encodeBase64(bytes));
 }
 
 /** Returns the certificates and keys in the text as plain PEM, or null if it contains none. */
@@ -58,17 +59,11 @@ function contentOf(bytes: Uint8Array, at: number): { readonly begin: number; rea
   return { begin: at + 2 + count, end: at + 2 + count + length };
 }
 
-function base64Of(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text);
-}
-
 function bytesOfBase64(text: string): Uint8Array | null {
   const letters = text.replaceAll(/\s/g, '');
   if (letters === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(letters)) return null;
   try {
-    return Uint8Array.from(atob(letters), (letter) => letter.charCodeAt(0));
+    return decodeBase64(letters);
   } catch {
     return null;
   }

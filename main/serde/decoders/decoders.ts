@@ -1,7 +1,14 @@
 // Built-in decoders that turn bytes into readable text. A decoder that fails reports the reason instead of guessing.
 // Pure.
 
-import { encodeBase64, decodeBase64, encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
+import {
+  encodeBase64,
+  decodeBase64,
+  encodeHex,
+  decodeIfReadableText,
+  decodeUtf8,
+  formatUuid,
+} from '../../core/bytes.ts';
 import { indentJson, isJson, unescapeUnicode } from '../json/exact-json.ts';
 
 /** Length of Confluent's framing: a zero byte and the 4-byte schema id. */
@@ -80,9 +87,7 @@ export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false)
     case 'double':
       return fixed(bytes, 8, 'double', (view) => String(view.getFloat64(0)));
     case 'uuid':
-      return fixed(bytes, 16, 'uuid', () =>
-        encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5'),
-      );
+      return fixed(bytes, 16, 'uuid', () => formatUuid(bytes));
     case 'hex':
       return { text: encodeHex(bytes), kind: 'hex', problem: null };
     case 'base64':

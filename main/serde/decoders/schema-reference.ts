@@ -1,7 +1,7 @@
 // Finds the registry schema that a key or value refers to, either in Confluent's framing or in a record header (the
 // schema header). Pure.
 
-import { encodeHex } from '../../core/bytes.ts';
+import { formatUuid } from '../../core/bytes.ts';
 import { confluentFramingBytes, schemaIdOf } from './decoders.ts';
 
 export type RecordPart = 'key' | 'value';
@@ -39,8 +39,7 @@ export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null):
 /** Returns the schema GUID in a schema header, or null if the header contains none. */
 export function schemaGuidFromHeader(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
-  const digits = encodeHex(header.subarray(1, 1 + guidBytes));
-  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
+  return formatUuid(header.subarray(1, 1 + guidBytes));
 }
 
 /**

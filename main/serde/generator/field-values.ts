@@ -1,6 +1,7 @@
 // Generates plausible values from field names, such as an email address for `email` or a price for `amount`. The same
 // random sequence produces the same values, so that a run is reproducible. Pure.
 
+import { encodeHex } from '../../core/bytes.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import {
   sampleCompanies,
@@ -94,7 +95,7 @@ export class FieldValueGenerator {
   }
 
   uuid(): string {
-    const digits = Array.from(this.random.bytes(16), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const digits = encodeHex(this.random.bytes(16));
     return digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12})$/, '$1-$2-4$3-a$4-$5');
   }
 

@@ -1,41 +1,11 @@
 // Sample names, places and words for generated messages. Pure.
 
-export const firstNames = [
-  ...[
-    'Ada',
-    'Amir',
-    'Ana',
-    'Ben',
-    'Chloe',
-    'Daniel',
-    'Elif',
-    'Emma',
-    'Farah',
-    'Felix',
-    'Grace',
-    'Hugo',
-    'Ines',
-    'Jonas',
-  ],
-  ...['Kofi', 'Lena', 'Liam', 'Maria', 'Mei', 'Nora', 'Olga', 'Omar', 'Priya', 'Sofia', 'Tom', 'Yuki'],
-] as const;
-export const lastNames = [
-  ...[
-    'Andersen',
-    'Bauer',
-    'Costa',
-    'Diaz',
-    'Evans',
-    'Fischer',
-    'Garcia',
-    'Haddad',
-    'Ito',
-    'Jensen',
-    'Keller',
-    'Kowalski',
-  ],
-  ...['Lopez', 'Martin', 'Mensah', 'Moreau', 'Novak', 'Okafor', 'Patel', 'Rossi', 'Silva', 'Tanaka', 'Weber', 'Yilmaz'],
-] as const;
+const words = (text: string): readonly string[] => text.split(/\s+/);
+
+export const firstNames = words(`Ada Amir Ana Ben Chloe Daniel Elif Emma Farah Felix Grace Hugo Ines Jonas Kofi Lena
+  Liam Maria Mei Nora Olga Omar Priya Sofia Tom Yuki`);
+export const lastNames = words(`Andersen Bauer Costa Diaz Evans Fischer Garcia Haddad Ito Jensen Keller Kowalski
+  Lopez Martin Mensah Moreau Novak Okafor Patel Rossi Silva Tanaka Weber Yilmaz`);
 
 export type SampleLocation = {
   readonly city: string;
@@ -92,41 +62,28 @@ export const sampleCompanies = [
   'Brightwater',
 ] as const;
 export const sampleProducts = [
-  ...[
-    'Desk lamp',
-    'Coffee grinder',
-    'Running shoes',
-    'Backpack',
-    'Wool scarf',
-    'Water bottle',
-    'Notebook',
-    'Headphones',
-  ],
-  ...['Tea kettle', 'Garden chair', 'Bicycle light', 'Rain jacket'],
+  'Desk lamp',
+  'Coffee grinder',
+  'Running shoes',
+  'Backpack',
+  'Wool scarf',
+  'Water bottle',
+  'Notebook',
+  'Headphones',
+  'Tea kettle',
+  'Garden chair',
+  'Bicycle light',
+  'Rain jacket',
 ] as const;
 export const sampleSentences = [
-  ...[
-    'Please deliver after six.',
-    'Left with the neighbour.',
-    'The customer asked for a call.',
-    'Gift, no invoice inside.',
-  ],
-  ...['Second attempt.', 'All parts arrived.', 'Checked and approved.', 'Waiting for an answer.'],
+  'Please deliver after six.',
+  'Left with the neighbour.',
+  'The customer asked for a call.',
+  'Gift, no invoice inside.',
+  'Second attempt.',
+  'All parts arrived.',
+  'Checked and approved.',
+  'Waiting for an answer.',
 ] as const;
-export const sampleWords = [
-  ...[
-    'amber',
-    'birch',
-    'cedar',
-    'delta',
-    'ember',
-    'fjord',
-    'granite',
-    'harbour',
-    'indigo',
-    'juniper',
-    'lagoon',
-    'maple',
-  ],
-  ...['nectar', 'opal', 'pine', 'quartz', 'river', 'saffron', 'tundra', 'willow'],
-] as const;
+export const sampleWords = words(`amber birch cedar delta ember fjord granite harbour indigo juniper lagoon maple
+  nectar opal pine quartz river saffron tundra willow`);

@@ -1,7 +1,7 @@
 // Masks Avro binary data. It walks the bytes with the writer's schema and re-encodes only the masked scalars, so every
 // other field keeps its exact bytes, and unions keep their branch. Pure.
 
-import { encodeUtf8, encodeHex } from '../../core/bytes.ts';
+import { encodeUtf8, formatUuid } from '../../core/bytes.ts';
 import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
 import { isVariableDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
@@ -146,7 +146,7 @@ class AvroMasker {
   #maskFixed(type: FixedType, bytes: Uint8Array): Uint8Array {
     const logical = logicalTypeOf(type);
     if (logical?.kind === 'uuid') {
-      const uuid = encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+      const uuid = formatUuid(bytes);
       return parseHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);

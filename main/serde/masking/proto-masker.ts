@@ -9,7 +9,6 @@ import { ByteReader } from '../schemas/byte-reader.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
 import { encodeTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import {
-  scalarWireTypes,
   type MessageField,
   type MessageType,
   type ProtoMessageTypes,
@@ -18,6 +17,7 @@ import {
 } from '../schemas/protobuf/message-types.ts';
 import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
 import { scalarOfWrapperType, wireTypeOf } from '../schemas/protobuf/proto-reader.ts';
+import { scalarWireTypes } from '../schemas/protobuf/proto-file.ts';
 import type { MaskPathCursor } from './field-cursor.ts';
 import { wellKnownTypeMaskers, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
 import { Unmaskable } from './unmaskable.ts';

@@ -1,7 +1,7 @@
 // A sequential byte reader for the Avro and Protobuf decoders. Errors include the byte offset and the field path. Pure.
 
 import { readVarint64 } from '../../core/base-128.ts';
-import { decodeUtf8 } from '../../core/bytes.ts';
+import { decodeUtf8, encodeHex } from '../../core/bytes.ts';
 
 /** Thrown when bytes do not match the schema. */
 export class SchemaProblem extends Error {
@@ -148,5 +148,5 @@ export function toNumberIfSafe(value: bigint): number | bigint {
 }
 
 export function formatPrefixedHex(bytes: Uint8Array): string {
-  return `0x${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
+  return `0x${encodeHex(bytes)}`;
 }

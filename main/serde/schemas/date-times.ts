@@ -2,16 +2,16 @@
 
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 
-const perSecond = 1_000_000_000n;
-export const dayNanoseconds = 86_400n * perSecond;
+export const nanosecondsPerSecond = 1_000_000_000n;
+export const dayNanoseconds = 86_400n * nanosecondsPerSecond;
 
 /**
  * Formats nanoseconds since the epoch as ISO 8601, with 3, 6 or 9 fractional digits as needed. `isLocal` omits the "Z".
  * Returns null if the time is outside the range of JavaScript dates.
  */
 export function formatEpochNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
-  const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
-  const seconds = (nanoseconds - part) / perSecond;
+  const part = ((nanoseconds % nanosecondsPerSecond) + nanosecondsPerSecond) % nanosecondsPerSecond;
+  const seconds = (nanoseconds - part) / nanosecondsPerSecond;
   const date = formatIsoTime(Number(seconds) * 1000);
   if (date === null) return null;
   const digits = part
@@ -37,7 +37,7 @@ export function parseDateTime(text: string): ParsedDateTime | null {
   if (ofDay === null) return null;
   const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? '') ?? [];
   const offset = BigInt(Number(hours ?? 0) * 3600 + Number(minutes ?? 0) * 60) * (sign === '-' ? -1n : 1n);
-  const nanoseconds = BigInt(dayMs) * 1_000_000n + ofDay - offset * perSecond;
+  const nanoseconds = BigInt(dayMs) * 1_000_000n + ofDay - offset * nanosecondsPerSecond;
   return { nanoseconds, hasTime: time !== undefined, zone };
 }
 
@@ -48,19 +48,19 @@ export function parseTimeOfDay(text: string): bigint | null {
   const [hours, minutes, seconds] = [match[1], match[2], match[3] ?? '0'].map(Number);
   if (hours === undefined || minutes === undefined || seconds === undefined) return null;
   if (hours > 23 || minutes > 59 || seconds > 59) return null;
-  return BigInt(hours * 3600 + minutes * 60 + seconds) * perSecond + BigInt((match[4] ?? '').padEnd(9, '0'));
+  return BigInt(hours * 3600 + minutes * 60 + seconds) * nanosecondsPerSecond + BigInt((match[4] ?? '').padEnd(9, '0'));
 }
 
 /** Formats a duration as in Protobuf's JSON mapping, such as "1.5s". */
 export function formatProtoDuration(nanoseconds: bigint): string {
   const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
-  const fraction = (size % perSecond).toString().padStart(9, '0').replace(/0+$/, '');
-  return `${nanoseconds < 0n ? '-' : ''}${size / perSecond}${fraction === '' ? '' : `.${fraction}`}s`;
+  const fraction = (size % nanosecondsPerSecond).toString().padStart(9, '0').replace(/0+$/, '');
+  return `${nanoseconds < 0n ? '-' : ''}${size / nanosecondsPerSecond}${fraction === '' ? '' : `.${fraction}`}s`;
 }
 
 export function parseDuration(text: string): bigint | null {
   const match = /^(-?)(\d{1,12})(?:\.(\d{1,9}))?s$/.exec(text.trim());
   if (match === null) return null;
-  const size = BigInt(match[2] ?? 0) * perSecond + BigInt((match[3] ?? '').padEnd(9, '0'));
+  const size = BigInt(match[2] ?? 0) * nanosecondsPerSecond + BigInt((match[3] ?? '').padEnd(9, '0'));
   return match[1] === '-' ? -size : size;
 }

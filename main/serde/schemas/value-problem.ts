@@ -1,6 +1,6 @@
 // The error for a value that does not match its schema, including the path within the value. Pure.
 
-import { printJson, type Json } from '../json/json-tree.ts';
+import { printJson, type Json, JsonNumber } from '../json/json-tree.ts';
 
 export type ValuePath = readonly (string | number)[];
 
@@ -60,10 +60,14 @@ export class PathTracker {
   }
 }
 
-const shownLengthMax = 40;
-
 /** Formats a value for an error message, truncated if it is long. */
-export function formatValuePreview(value: Json): string {
+export function formatValuePreview(value: Json, lengthMax = 40): string {
   const text = printJson(value);
-  return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;
+  return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;
+}
+
+/** Returns the text of a JSON number or string, or an empty string for any other value. */
+export function numberOrStringText(value: Json): string {
+  if (value instanceof JsonNumber) return value.text;
+  return typeof value === 'string' ? value : '';
 }

@@ -1,16 +1,14 @@
 // A connection that the operating system has accepted but the server has not admitted yet. Reading is paused until it
 // is released, and any data that still arrives is buffered.
 
-import type { Connection } from '../../runtime/runtime.ts';
+import type { Connection, ConnectionReceivers } from '../../runtime/runtime.ts';
 import type { TlsPeer } from '../../runtime/tls.ts';
-
-type Receivers = Parameters<Connection['handle']>[0];
 
 export class UnadmittedConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #connection: Connection;
-  #receivers: Receivers | null = null;
+  #receivers: ConnectionReceivers | null = null;
   #bufferedChunks: Buffer[] = [];
   #end: { readonly reason: Error | null } | null = null;
 
@@ -44,7 +42,7 @@ export class UnadmittedConnection implements Connection {
     return this.#connection.tlsPeer ?? null;
   }
 
-  handle(receivers: Receivers): void {
+  handle(receivers: ConnectionReceivers): void {
     this.#receivers = receivers;
   }
 

@@ -123,7 +123,7 @@ export class NodeConnections {
   close(nodeId: number): void {
     const state = this.#nodes.get(nodeId);
     this.#nodes.delete(nodeId);
-    if (state !== undefined) discard(state);
+    state?.open?.close();
   }
 
   /** Closes the node's connection as soon as it has no pending requests. */
@@ -146,7 +146,7 @@ export class NodeConnections {
     const known = this.#nodes.get(nodeId);
     if (known !== undefined && known.endpoint.host === endpoint.host && known.endpoint.port === endpoint.port)
       return known;
-    if (known !== undefined) discard(known);
+    known?.open?.close();
     const state: NodeState = {
       endpoint,
       client: null,
@@ -251,8 +251,4 @@ export class NodeConnections {
 
 function closedLocally(nodeId: number): NetworkError {
   return new NetworkError('closed', `the connection to node ${nodeId} was closed locally`);
-}
-
-function discard(state: NodeState): void {
-  state.open?.close();
 }

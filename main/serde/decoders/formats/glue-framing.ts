@@ -2,7 +2,7 @@
 // version. Pure.
 
 import { Unzlib } from 'fflate';
-import { encodeHex } from '../../../core/bytes.ts';
+import { formatUuid } from '../../../core/bytes.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
 import { ByteWriter } from '../../schemas/byte-writer.ts';
@@ -25,7 +25,7 @@ export function hasGlueFraming(bytes: Uint8Array): boolean {
  * Strips the AWS Glue header and decompresses the payload if necessary. Throws SchemaProblem if decompression fails.
  */
 export function parseGlueFraming(bytes: Uint8Array): { readonly payload: Uint8Array; readonly note: string } {
-  const id = encodeHex(bytes.subarray(2, headerBytes)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  const id = formatUuid(bytes.subarray(2, headerBytes));
   const payload = bytes.subarray(headerBytes);
   return { payload: bytes[1] === zlib ? inflate(payload) : payload, note: `AWS Glue schema version ${id}` };
 }

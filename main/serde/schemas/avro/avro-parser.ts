@@ -11,6 +11,7 @@ import {
 } from '../../json/json-tree.ts';
 import { formatJavaDouble } from '../java-numbers.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
+import { formatValuePreview } from '../value-problem.ts';
 import { isValidAvroDefault } from './avro-defaults.ts';
 import {
   parseAvroName,
@@ -316,9 +317,6 @@ function checkDefaults(type: AvroType, seen: Set<AvroType>): void {
   }
 }
 
-const shownLengthMax = 80;
-
 function shortened(value: Json): string {
-  const text = printJson(value);
-  return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;
+  return formatValuePreview(value, 80);
 }

@@ -1,6 +1,7 @@
 // Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
 // are formatted for display. Pure.
 
+import { formatUuid } from '../../../core/bytes.ts';
 import { ByteReader, toNumberIfSafe, formatPrefixedHex } from '../byte-reader.ts';
 import { formatDecimal, decodeTwosComplement } from '../decimals.ts';
 import { formatEpochNanoseconds } from '../date-times.ts';
@@ -159,7 +160,7 @@ function fixedReader(type: FixedType): Read {
   const name = fullName(type.name);
   const logical = logicalTypeOf(type);
   if (logical?.kind === 'decimal') return (reader) => decimal(reader.take(size, name), logical.scale);
-  if (logical?.kind === 'uuid') return (reader) => uuidText(reader.take(size, name));
+  if (logical?.kind === 'uuid') return (reader) => formatUuid(reader.take(size, name));
   return (reader) => formatPrefixedHex(reader.take(size, name));
 }
 
@@ -233,10 +234,4 @@ function forEachBlockItem(reader: ByteReader, take: () => void): void {
 
 function decimal(bytes: Uint8Array, scale: number): DecimalValue {
   return new DecimalValue(formatDecimal({ unscaled: decodeTwosComplement(bytes), scale }));
-}
-
-function uuidText(bytes: Uint8Array): string {
-  return formatPrefixedHex(bytes)
-    .slice(2)
-    .replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }

@@ -14,7 +14,7 @@ import {
 } from '../decimals.ts';
 import { rejectOnStackOverflow } from '../invalid-schema.ts';
 import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
-import { formatValuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
+import { formatValuePreview, PathTracker, ValueProblem, type ValuePath, numberOrStringText } from '../value-problem.ts';
 import {
   fullName,
   resolveType,
@@ -115,7 +115,7 @@ class AvroWriter {
   }
 
   #variableDecimal(value: Json): void {
-    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const text = numberOrStringText(value);
     const { unscaled, scale } = parseDecimal(text) ?? this.#fail('a number', value);
     this.out.zigzag(scale);
     this.#bytes(encodeTwosComplement(unscaled));
@@ -228,7 +228,7 @@ class AvroWriter {
   #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
     const time = logical !== null && typeof value === 'string' ? this.#parseLogicalTime(logical, value) : null;
     // Accept an integer in quotes too. Other tools quote large integers so that JavaScript does not round them.
-    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const text = numberOrStringText(value);
     const integer = time ?? parseInteger(text) ?? this.#fail(describeExpectedValue(logical), value);
     const bits = kind === 'int' ? 32 : 64;
     if (BigInt.asIntN(bits, integer) !== integer) this.#tracker.fail(`${integer} does not fit into ${bits} bits`);
@@ -262,7 +262,7 @@ class AvroWriter {
   }
 
   #decimal(logical: LogicalType & { readonly kind: 'decimal' }, value: Json): bigint {
-    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const text = numberOrStringText(value);
     const { precision, scale } = logical;
     const decimal = parseDecimal(text) ?? this.#fail('a number', value);
     const unscaled = rescaleDecimal(decimal, scale);

@@ -4,7 +4,7 @@
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { formatPrefixedHex } from '../byte-reader.ts';
 import { parseHexText } from '../byte-text.ts';
-import { formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
+import { formatEpochNanoseconds, parseDateTime, parseTimeOfDay, nanosecondsPerSecond } from '../date-times.ts';
 import { encodeTwosComplement, parseDecimal, decodeTwosComplement } from '../decimals.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
 import type { DecodedObject } from '../value-json.ts';
@@ -24,7 +24,6 @@ export type ConnectTextConverter = {
   readonly write: (text: string) => JsonObject | null;
 };
 
-const perSecond = 1_000_000_000n;
 const padded = (fields: DecodedObject, name: string, digits = 2): string =>
   String(fields.get(name) ?? 0).padStart(digits, '0');
 
@@ -79,7 +78,7 @@ const time: ConnectTextConverter = {
   write: (text) => {
     const nanoseconds = parseTimeOfDay(text);
     if (nanoseconds === null) return null;
-    const [all, nanos] = [nanoseconds / perSecond, nanoseconds % perSecond];
+    const [all, nanos] = [nanoseconds / nanosecondsPerSecond, nanoseconds % nanosecondsPerSecond];
     return numberFields({ hours: all / 3600n, minutes: (all / 60n) % 60n, seconds: all % 60n, nanos });
   },
 };

@@ -11,6 +11,7 @@ import {
   type MessageDeclaration,
   type ProtoEnum,
   type ProtoFile,
+  scalarWireTypes,
 } from './proto-file.ts';
 import { resolveFileFeatures, applyFeatureOptions, type ProtoEditionFeatures } from './proto-features.ts';
 import { isMapEntry, qualifyName, ProtoNameResolver } from './proto-names.ts';
@@ -18,25 +19,6 @@ import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownProtoSource } from './well-known-files.ts';
 
 export type ScalarName = keyof typeof scalarWireTypes;
-
-/** The wire type of each scalar: 0 is varint, 1 is 8 bytes, 2 is length-delimited and 5 is 4 bytes. */
-export const scalarWireTypes = {
-  double: 1,
-  float: 5,
-  int32: 0,
-  int64: 0,
-  uint32: 0,
-  uint64: 0,
-  sint32: 0,
-  sint64: 0,
-  fixed32: 5,
-  fixed64: 1,
-  sfixed32: 5,
-  sfixed64: 1,
-  bool: 0,
-  string: 2,
-  bytes: 2,
-} as const;
 
 export type ValueType = { readonly kind: 'scalar'; readonly name: ScalarName } | EnumType | MessageType;
 export type EnumType = {

@@ -86,23 +86,26 @@ export type OptionValue =
   | { readonly kind: 'list'; readonly items: readonly OptionValue[] }
   | { readonly kind: 'fields'; readonly fields: readonly (readonly [key: string, value: OptionValue])[] };
 
-export const scalarTypes: ReadonlySet<string> = new Set([
-  'double',
-  'float',
-  'int32',
-  'int64',
-  'uint32',
-  'uint64',
-  'sint32',
-  'sint64',
-  'fixed32',
-  'fixed64',
-  'sfixed32',
-  'sfixed64',
-  'bool',
-  'string',
-  'bytes',
-]);
+/** The wire type of each scalar: 0 is varint, 1 is 8 bytes, 2 is length-delimited and 5 is 4 bytes. */
+export const scalarWireTypes = {
+  double: 1,
+  float: 5,
+  int32: 0,
+  int64: 0,
+  uint32: 0,
+  uint64: 0,
+  sint32: 0,
+  sint64: 0,
+  fixed32: 5,
+  fixed64: 1,
+  sfixed32: 5,
+  sfixed64: 1,
+  bool: 0,
+  string: 2,
+  bytes: 2,
+} as const;
+
+export const scalarTypes: ReadonlySet<string> = new Set(Object.keys(scalarWireTypes));
 
 export const fieldNumberMax = 536_870_911;
 

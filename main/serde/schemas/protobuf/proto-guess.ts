@@ -1,6 +1,7 @@
 // Decodes Protobuf without a schema. Fields are listed by number, and length-delimited values are tried as text, then
 // as a message, and otherwise shown as hex. Pure.
 
+import { fieldNumberMax } from './proto-file.ts';
 import { decodeUtf8 } from '../../../core/bytes.ts';
 import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
 import type { DecodedObject } from '../value-json.ts';
@@ -72,7 +73,7 @@ function asList(value: unknown): readonly unknown[] {
 export function readTag(reader: ByteReader): Tag {
   const tag = reader.varint('a tag');
   const number = Number(tag >> 3n);
-  if (number < 1 || number > 536_870_911)
+  if (number < 1 || number > fieldNumberMax)
     reader.fail(`field number ${number} is invalid: these bytes are not a message of this type`);
   return [number, Number(tag & 7n)];
 }

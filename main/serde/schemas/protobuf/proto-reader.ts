@@ -1,5 +1,6 @@
 // Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
+import { scalarWireTypes } from './proto-file.ts';
 import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
 import { parseProtobufBytes } from '../byte-text.ts';
 import { formatProtoDuration, formatEpochNanoseconds } from '../date-times.ts';
@@ -7,7 +8,6 @@ import { DurationValue, DecodedProtoMessage, TimeValue } from '../typed-values.t
 import type { DecodedObject } from '../value-json.ts';
 import { findConnectTextConverter } from './connect-types.ts';
 import {
-  scalarWireTypes,
   type MessageField,
   type MessageType,
   type ProtoMessageTypes,

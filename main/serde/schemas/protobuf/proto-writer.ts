@@ -1,16 +1,16 @@
 // Encodes JSON as Protobuf. Accepts Protobuf's canonical JSON mapping, and also the form that the decoder displays
 // (original field names, bytes as hex). Fields are written in field number order. Pure.
 
+import { formatPrefixedHex } from '../byte-reader.ts';
 import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { parseProtobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
-import { parseDuration, parseDateTime } from '../date-times.ts';
-import { formatValuePreview, PathTracker } from '../value-problem.ts';
+import { parseDuration, parseDateTime, nanosecondsPerSecond } from '../date-times.ts';
+import { formatValuePreview, PathTracker, numberOrStringText } from '../value-problem.ts';
 import { findConnectTextConverter } from './connect-types.ts';
 import {
-  scalarWireTypes,
   type EnumType,
   type MessageField,
   type MessageType,
@@ -19,7 +19,7 @@ import {
   type ValueType,
 } from './message-types.ts';
 import { groupWireTypes } from './proto-guess.ts';
-import { hasSpecialJsonForm, scalarOfWrapperType } from './proto-reader.ts';
+import { hasSpecialJsonForm, scalarOfWrapperType, wireTypeOf } from './proto-reader.ts';
 
 /**
  * Returns a function that encodes JSON as the given message type. That function throws ValueProblem if a value does not
@@ -44,7 +44,6 @@ const integerBits: ReadonlyMap<ScalarName, readonly [bits: number, isSigned: boo
   ['uint64', [64, false]],
   ['fixed64', [64, false]],
 ]);
-const perSecond = 1_000_000_000n;
 /** The valid range of a Timestamp: years 1 to 9999. */
 const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
@@ -155,8 +154,7 @@ class ProtoWriter {
   }
 
   #tagged(out: ByteWriter, number: number, type: ValueType, value: Json): void {
-    const wire = type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
-    out.varint(number * 8 + wire);
+    out.varint(number * 8 + wireTypeOf(type));
     this.#value(out, type, value);
   }
 
@@ -196,7 +194,7 @@ class ProtoWriter {
    * quotes 64-bit integers.
    */
   #integer(name: ScalarName, value: Json): bigint {
-    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const text = numberOrStringText(value);
     const integer = parseInteger(text) ?? this.#fail('a whole number', value);
     const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
     const fits = (isSigned ? BigInt.asIntN(bits, integer) : BigInt.asUintN(bits, integer)) === integer;
@@ -226,7 +224,7 @@ class ProtoWriter {
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
     const connect = findConnectTextConverter(type);
     if (connect !== null && !isObject(value)) {
-      const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+      const text = numberOrStringText(value);
       return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
     }
     if (!type.fullName.startsWith('google.protobuf.')) return null;
@@ -255,7 +253,7 @@ class ProtoWriter {
   #timestamp(text: string): JsonObject {
     const time = parseDateTime(text);
     if (time === null || time.zone === null) return this.#fail('a time like "2026-01-31T12:30:00Z"', text);
-    const seconds = time.nanoseconds / perSecond;
+    const seconds = time.nanoseconds / nanosecondsPerSecond;
     if (seconds < timestampMin || seconds > timestampMax) this.#tracker.fail('only years 1 to 9999 can be written');
     return secondsAndNanos(time.nanoseconds, true);
   }
@@ -267,10 +265,9 @@ class ProtoWriter {
     const inner = hasSpecialJsonForm(type)
       ? (value.get('value') ?? null)
       : new Map([...value].filter(([key]) => key !== '@type'));
-    const hex = Array.from(this.message(type, inner), (byte) => byte.toString(16).padStart(2, '0'));
     return new Map<string, Json>([
       ['type_url', url ?? ''],
-      ['value', `0x${hex.join('')}`],
+      ['value', formatPrefixedHex(this.message(type, inner))],
     ]);
   }
 }
@@ -304,10 +301,10 @@ function valueField(value: Json): string {
  * Duration, both fields have the same sign.
  */
 function secondsAndNanos(nanoseconds: bigint, isTimestamp = false): JsonObject {
-  const rest = nanoseconds % perSecond;
-  const nanos = isTimestamp && rest < 0n ? rest + perSecond : rest;
+  const rest = nanoseconds % nanosecondsPerSecond;
+  const nanos = isTimestamp && rest < 0n ? rest + nanosecondsPerSecond : rest;
   return new Map([
-    ['seconds', new JsonNumber(((nanoseconds - nanos) / perSecond).toString())],
+    ['seconds', new JsonNumber(((nanoseconds - nanos) / nanosecondsPerSecond).toString())],
     ['nanos', new JsonNumber(nanos.toString())],
   ]);
 }
