@@ -8,11 +8,11 @@ const text = 'key,Zürich\n';
 
 test.each([
   ['UTF-8', [...new TextEncoder().encode(text)]],
-  ['UTF-8 with a mark', [0xef, 0xbb, 0xbf, ...new TextEncoder().encode(text)]],
-  ['UTF-16 of Windows', [0xff, 0xfe, ...utf16(text)]],
-  ['UTF-16, big end first', [0xfe, 0xff, ...swapped(utf16(text))]],
+  ['UTF-8 with a BOM', [0xef, 0xbb, 0xbf, ...new TextEncoder().encode(text)]],
+  ['UTF-16LE', [0xff, 0xfe, ...utf16(text)]],
+  ['UTF-16, big-endian', [0xfe, 0xff, ...swapped(utf16(text))]],
   ['UTF-16 without a mark', utf16(text)],
-  ['UTF-16 without a mark, big end first', swapped(utf16(text))],
+  ['UTF-16 without a mark, big-endian', swapped(utf16(text))],
   ['Windows-1252', [...text].map((letter) => letter.charCodeAt(0))],
 ])('decodes %s', (_, bytes) => {
   expect(decodeTextFile(Uint8Array.from(bytes))).toBe(text);

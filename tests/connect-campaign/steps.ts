@@ -56,7 +56,7 @@ export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCam
     await connectors.field('Worker addresses').fill(workers.map(({ url }) => url).join(','));
     await connectors.dialog.getByRole('button', { name: 'Test' }).click();
     await expect(connectors.dialog).toContainText('Kafka Connect 4.3.1, 0 connectors');
-    await expect(connectors.dialog).toContainText(`nothing listens on ${workers[1].host}`);
+    await expect(connectors.dialog).toContainText(`nothing is listening on ${workers[1].host}`);
     await capture('settings');
     await connectors.submit('Save addresses');
     await expect(page.getByRole('main')).toContainText('No connectors');

@@ -190,6 +190,6 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   await expect(timeline).toContainText('txn exact');
   const told = page.getByRole('list', { name: 'Timeline as a list' });
   await expect(told).toContainText('aborted because a new producer took over');
-  await expect(told).toContainText('A new process has drill-exact');
+  await expect(told).toContainText('A new producer took over drill-exact');
   await expectAccessible(page, 'transactions');
 });

@@ -230,7 +230,7 @@ test('a path that is not a directory is refused', async () => {
   const certificates = await runHighwaterCli('certs', '--out', join(data, 'file'));
   expect(certificates).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^highwater: .*file: exists already.*\n$/),
+    stderr: expect.stringMatching(/^highwater: .*file: already exists.*\n$/),
   });
 });
 

@@ -163,7 +163,7 @@ test('the report identifies the one unreachable broker among several', async () 
   const report = await run(await broker((own) => [own, { host: '127.0.0.1', port: gone }]));
   expect(report.ok).toBe(false);
   expect(report.brokers.map(({ reachable }) => reachable)).toEqual([true, false]);
-  expect(lastOf(report)?.message).toContain(`nothing listens on 127.0.0.1:${gone}`);
+  expect(lastOf(report)?.message).toContain(`nothing is listening on 127.0.0.1:${gone}`);
 });
 
 test('the next bootstrap address is tried when one is unreachable', async () => {

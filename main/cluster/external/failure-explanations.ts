@@ -25,7 +25,7 @@ export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureE
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'refused') {
     return {
-      message: `nothing listens on ${address}`,
+      message: `nothing is listening on ${address}`,
       advice: 'start the broker, or check the port; containers must publish the port',
     };
   }

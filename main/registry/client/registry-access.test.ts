@@ -129,5 +129,5 @@ test('the connection test names the setting to fix for each failure', async () =
   expect(both.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
   expect(both[1]?.message).toContain('not as a schema registry');
   await stop();
-  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(/nothing listens on .* check the port/);
+  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(/nothing is listening on .* check the port/);
 });

@@ -60,7 +60,7 @@ describe('a malicious drill file', () => {
       `a: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b]\nd: [${'*c,'.repeat(200)}]`,
       'alias',
     ],
-    ['very deep nesting', '['.repeat(20_000) + ']'.repeat(20_000), 'nested too deep'],
+    ['very deep nesting', '['.repeat(20_000) + ']'.repeat(20_000), 'nested too deeply'],
     ['unclosed nesting', '['.repeat(20_000), 'line 1: '],
     ['a very long text', 'a'.repeat(100_000), '65536 are allowed'],
   ])('rejects %s with a readable error', (_, text, words) => {

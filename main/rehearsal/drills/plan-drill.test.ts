@@ -56,7 +56,7 @@ ${steps}
     ['  - kill: broker 4', 'line 8', 'brokers 1 to 3'],
     ['  - wait: 1s\nexpect: { losst: 0 }', 'line 9', 'did you mean "lost"?'],
     ['  - wait: 1s\ngroups: { billing: { members: 1 } }', 'line 9', 'groups.billing.topic is missing'],
-    ['  - kill: leader of payment-0', 'line 8', 'there is no topic "payment" (there are payments)'],
+    ['  - kill: leader of payment-0', 'line 8', 'there is no topic "payment" (known: payments)'],
     ['  - kill: victim', 'line 8', 'no step before it has `as`'],
     ['  - kill: The Leader', 'line 8', 'is not a role'],
     ['  - wait: 1s\n  - wait: soon', 'line 9', 'a duration is like 250ms'],
@@ -72,7 +72,7 @@ ${steps}
     [
       '  - wait: 1s\nincident: { cause: { kind: quota, at: nobody }, why: It is., well: [{ answered: { by: checkout, within: 1s } }], signals: [{ when: { newController: true }, sees: a, screen: b }], cure: [{ wait: 1s }] }',
       'line 9',
-      'there is no client "nobody" (there are checkout)',
+      'there is no client "nobody" (known: checkout)',
     ],
   ])('rejects %j with the line and the reason', (steps, line, named) => {
     const problems = problemsOf(file(steps));

@@ -23,7 +23,7 @@ const earlier: PhaseDescription = {
 const missed: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
-  meaning: 'until a voter missed the active controller',
+  meaning: 'until a voter detected the loss of the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
 const voted: PhaseDescription = {

@@ -148,7 +148,7 @@ export function measureLabel(name: string): string {
 
 /** Formats a measure's value with its unit, such as `412 ms` or `35 %`. */
 export function measureText(name: string, value: number | null): string {
-  if (value === null) return 'not seen';
+  if (value === null) return 'not measured';
   const [measure = ''] = name.split('.', 1);
   if (measure.endsWith('Ms')) return `${formatCount(Math.round(value))} ms`;
   if (measure.endsWith('Share')) return `${Math.round(value * 100)} %`;

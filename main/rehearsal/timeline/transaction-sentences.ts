@@ -32,7 +32,7 @@ export function describeTransactionEvent(entry: TransactionEntry): string {
     case 'transaction.completed':
       return `The transaction of ${who} was ${outcome(entry)}; its markers are written to ${partitionsText(entry.partitions)}.${untoldText(entry.untold)}`;
     case 'transaction.fenced':
-      return `A new process has ${entry.transactionalId} with epoch ${entry.producerEpoch}: producers with epoch ${entry.fencedEpoch} or lower are fenced.`;
+      return `A new producer took over ${entry.transactionalId} with epoch ${entry.producerEpoch}: producers with epoch ${entry.fencedEpoch} or lower are fenced.`;
   }
 }
 

@@ -242,7 +242,7 @@ export class FaultyDisk implements Disk {
   }
 
   #check(operation: DiskOperation, path: string): void {
-    if (this.#hasLostPower) throw new DiskError('io', path, `${path}: the disk has lost its power`);
+    if (this.#hasLostPower) throw new DiskError('io', path, `${path}: the disk has lost power`);
     if (!this.#hasFaults) return;
     for (const { operations, path: part } of this.#faults.errors) {
       if (operations.includes(operation) && (part === null || path.includes(part))) {

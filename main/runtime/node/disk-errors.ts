@@ -12,7 +12,7 @@ export function systemErrorCode(error: unknown): string | null {
 
 const knownErrors: Readonly<Record<string, readonly [DiskErrorCode, string]>> = {
   ENOENT: ['not-found', 'does not exist'],
-  EEXIST: ['exists', 'exists already'],
+  EEXIST: ['exists', 'already exists'],
   ENOTEMPTY: ['exists', 'is a directory that is not empty'],
   ENOSPC: ['no-space', 'no space left on the disk'],
   EDQUOT: ['no-space', 'the disk quota is used up'],

@@ -72,7 +72,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockOperations> 
       if (linkIfFree(temporaryPath, path, operations)) return heldLock(path, content, guard);
       removeIfStale(path, operations);
     }
-    throw new DiskError('busy', path, `${path}: several processes try to take this lock at once; try again`);
+    throw new DiskError('busy', path, `${path}: several processes are competing for this lock; try again`);
   } catch (error) {
     guard?.release();
     throw toDiskError(error, path, 'lock');

@@ -204,7 +204,7 @@ function networkErrorOf(error: Error, url: URL, timeoutMs: number): NetworkError
   if (error.name === 'TimeoutError' || error.name === 'AbortError') return timedOut(url, timeoutMs, error);
   const { host } = url;
   const code = systemErrorCode(error);
-  if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing listens on ${host}`, error);
+  if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing is listening on ${host}`, error);
   if (code === 'ENOTFOUND') return new NetworkError('unreachable', `DNS has no entry for ${host}`, error);
   const isTls = code !== null && /^ERR_(SSL|TLS)_|CERT|SIGNATURE/.test(code);
   return new NetworkError(isTls ? 'handshake' : 'unreachable', `${host}: ${tlsErrorMessage(error)}`, error);

@@ -210,7 +210,7 @@ function connect(options: ConnectOptions, reading: Reading, path: string | null)
 function connectError(error: Error, where: string): NetworkError {
   const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') {
-    return new NetworkError('refused', `${where} refused the connection: nothing listens there`, error);
+    return new NetworkError('refused', `${where} refused the connection: nothing is listening there`, error);
   }
   if (code === 'ETIMEDOUT') return new NetworkError('timeout', `${where} did not respond`, error);
   return new NetworkError('unreachable', `${where} can't be reached: ${error.message}`, error);

@@ -47,7 +47,7 @@ export class EventQueue {
 
   push(timeMs: number, owner: EventOwner | null, action: () => void): QueuedEvent {
     if (this.#heap.length >= this.#eventCountMax) {
-      throw new Error(`more than ${this.#eventCountMax} events wait in the simulation: runaway scheduling`);
+      throw new Error(`more than ${this.#eventCountMax} events are pending in the simulation: runaway scheduling`);
     }
     const event: QueuedEvent = { timeMs, sequence: this.#nextSequence++, action, owner };
     this.#heap.push(event);

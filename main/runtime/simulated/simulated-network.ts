@@ -193,7 +193,9 @@ export class SimulatedNetwork implements SegmentTransport {
         settle(() => reject(new NetworkError('timeout', `${where} did not respond within ${options.timeoutMs} ms`))),
       );
       const refuse = (): void =>
-        settle(() => reject(new NetworkError('refused', `${where} refused the connection: nothing listens there`)));
+        settle(() =>
+          reject(new NetworkError('refused', `${where} refused the connection: nothing is listening there`)),
+        );
       const target = this.#ports.get(options.port);
       if (target === undefined) {
         life.at(this.#nowMs() + this.defaultDelay.minMs, refuse);

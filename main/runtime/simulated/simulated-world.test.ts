@@ -100,9 +100,7 @@ describe('virtual time', () => {
 
   it('reports the seed and the elapsed time when runUntil times out', async () => {
     const world = new SimulatedWorld({ seed: 42 });
-    await expect(world.runUntil(() => false, 500)).rejects.toThrow(
-      'seed 42: the condition did not come true within 500 ms',
-    );
+    await expect(world.runUntil(() => false, 500)).rejects.toThrow('seed 42: the condition was not met within 500 ms');
     expect(world.nowMs).toBe(500);
   });
 

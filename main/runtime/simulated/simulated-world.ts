@@ -91,7 +91,7 @@ export class SimulatedWorld {
       network: this.network.networkFor(life),
       fatal: (error) => {
         this.#fail(life, error);
-        throw new NodeStopped(`node ${nodeId} ended itself`);
+        throw new NodeStopped(`node ${nodeId} terminated after a fatal error`);
       },
       usage: () => ({ residentBytes: 0, cpuMs: 0, longestTurnMs: 0 }),
       heapBytesMax: Infinity,
@@ -212,7 +212,7 @@ export class SimulatedWorld {
     await this.#repeat(deadlineMs, condition);
     if (condition()) return;
     this.#time.nowMs = Math.max(this.nowMs, deadlineMs);
-    throw new Error(`seed ${this.seed}: the condition did not come true within ${timeoutMs} ms of virtual time`);
+    throw new Error(`seed ${this.seed}: the condition was not met within ${timeoutMs} ms of virtual time`);
   }
 
   /** Runs until `promise` settles, and returns its value or throws its error. */

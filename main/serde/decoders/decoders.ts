@@ -178,7 +178,7 @@ export function encodeAs(text: string, encoder: EncoderName): Uint8Array {
       }
     case 'int32':
     case 'int64': {
-      if (!/^-?\d+$/.test(text.trim())) throw new Error('A whole number is needed.');
+      if (!/^-?\d+$/.test(text.trim())) throw new Error('Enter an integer.');
       const bits = encoder === 'int32' ? 32 : 64;
       const value = BigInt(text.trim());
       if (BigInt.asIntN(bits, value) !== value) throw new Error(`It does not fit into ${bits / 8} bytes.`);

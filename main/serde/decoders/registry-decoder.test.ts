@@ -47,11 +47,7 @@ function read(
 test.each([
   ['Avro', '0000000001' + '0a' + '046869', '{"id":5,"note":"hi"}'],
   ['Protobuf, its second message', '0000000002' + '0202' + '0a0178', '{"s":"x"}'],
-  [
-    'Protobuf of kafkajs’ client, which names no message',
-    '0000000004' + '082a' + '1203614062',
-    '{"id":42,"email":"a@b"}',
-  ],
+  ['Protobuf from kafkajs, without message indexes', '0000000004' + '082a' + '1203614062', '{"id":42,"email":"a@b"}'],
   ['JSON', '0000000003' + '7b7d', '{}'],
   ['an Avro record without fields', '0000000005', '{}'],
   ['an empty Protobuf message of kafkajs’ client', '0000000004', '{}'],

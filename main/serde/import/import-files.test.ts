@@ -231,13 +231,13 @@ test('quoted cells can contain separators, quotes and newlines, and "" is an emp
 test.each([
   ['a title above the table', 'Report,,\n\nkey,value,note\na,1,x\nb,2,\n', ['1: this line is above the table']],
   ['a separator at the end of each line', 'key,value,\na,1,\nb,2,\n', []],
-  ['a space behind each separator', 'key, value, note\na, 1, "x, y"\nb, 2, z\n', []],
+  ['a space after each separator', 'key, value, note\na, 1, "x, y"\nb, 2, z\n', []],
   [
     'a pasted block',
     '```csv\nkey,value\na,1\nb,2\n```\n',
     ['1: this line is above the table', expect.stringMatching(/^5: it has 1 cell,/)],
   ],
-  ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
+  ['CR line endings and a quoted LF', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
 ])('imports a table with %s', async (_, text, problems) => {
   expect(await importedTextRecords(pastedSource(text))).toEqual([
     { key: 'a', value: '1' },
@@ -297,7 +297,7 @@ test('detects Windows-1252 from a late character, and skips only the invalid row
   const damaged = [Buffer.from('key,value\na,Zürich\nb,'), Buffer.from([0xff]), Buffer.from('\nc,北京\n')];
   const source = { fileName: 'a.csv', blob: new Blob(damaged) };
   expect((await importedTextRecords(source)).map(({ value }) => value)).toEqual(['Zürich', '北京']);
-  expect(await invalidRowMessages(source)).toEqual(['3: it holds bytes that are not UTF-8 text']);
+  expect(await invalidRowMessages(source)).toEqual(['3: it contains bytes that are not UTF-8 text']);
 });
 
 test('imports a first record of several megabytes', async () => {

@@ -93,5 +93,5 @@ export async function* splitRows(
 }
 
 function markInvalidIfDamaged(row: ImportRow): ImportRow {
-  return row.text.includes('\ufffd') ? { ...row, problem: 'it holds bytes that are not UTF-8 text' } : row;
+  return row.text.includes('\ufffd') ? { ...row, problem: 'it contains bytes that are not UTF-8 text' } : row;
 }

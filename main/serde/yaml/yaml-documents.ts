@@ -24,7 +24,7 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
     try {
       return read();
     } catch (error) {
-      throw toError([error instanceof RangeError ? 'it is nested too deep' : errorMessage(error)]);
+      throw toError([error instanceof RangeError ? 'it is nested too deeply' : errorMessage(error)]);
     }
   };
   const text = normalizeYamlSource(source);
@@ -57,7 +57,7 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
 /** Translates the YAML library's syntax errors into advice for the author of the file. */
 function syntaxText({ code, message }: Document['errors'][number], lines: readonly string[]): string {
   // The library reports excessive nesting as a stack overflow.
-  if (message.includes('call stack')) return 'nested too deep';
+  if (message.includes('call stack')) return 'nested too deeply';
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
     return 'a string that contains ": " must be in quotes, or YAML reads it as a key and a value';
   if (lines.some((line) => /^ *\t/.test(line))) return tabProblem;

@@ -255,10 +255,10 @@ describe('NodeConnections', () => {
     const { world, connections, start, move } = await pool();
     move(9999);
     const attempt = (): Promise<unknown> => world.settle(connections.send(1, heartbeatApi, heartbeatRequest));
-    await expect(attempt()).rejects.toThrow('nothing listens there');
+    await expect(attempt()).rejects.toThrow('nothing is listening there');
     await expect(attempt()).rejects.toThrow('after the backoff');
     await world.runFor(100);
-    await expect(attempt()).rejects.toThrow('nothing listens there');
+    await expect(attempt()).rejects.toThrow('nothing is listening there');
     await start();
     await attempt();
     world.kill(1);

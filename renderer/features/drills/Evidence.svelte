@@ -40,7 +40,7 @@
   };
   const electionHeads = {
     Epoch: 'Leader epoch, or the quorum epoch for a controller election',
-    Noticed: 'From the fault until the broker was fenced, or a voter missed the active controller',
+    Noticed: 'From the fault until the broker was fenced, or a voter detected the loss of the active controller',
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
     Clients: 'Until a producer got its first response from the new leader',

@@ -266,7 +266,7 @@ async function run(random: Random): Promise<number> {
     try {
       return await world.settle(question(), 120_000);
     } catch (error) {
-      if (isProgrammingError(error) || String(error).includes('did not come true')) trouble(what, error);
+      if (isProgrammingError(error) || String(error).includes('was not met')) trouble(what, error);
       return null;
     } finally {
       if (troubles.length > 0) {

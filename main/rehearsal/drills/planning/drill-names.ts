@@ -59,7 +59,7 @@ export class DrillNameValidator {
     }
     if (role.kind === 'named' && !this.#aliases.has(role.name)) {
       const known = [...this.#aliases];
-      const hint = known.length === 0 ? 'no step before it has `as`' : `there are ${known.join(', ')}`;
+      const hint = known.length === 0 ? 'no step before it has `as`' : `known: ${known.join(', ')}`;
       this.#problem(path, `"${text}" is neither a role nor a name that an earlier step set with \`as\` (${hint})`);
       return null;
     }
@@ -98,7 +98,7 @@ export class DrillNameValidator {
   }
 
   #missing(what: string, name: string, known: readonly string[], path: DrillValuePath): void {
-    const hint = known.length === 0 ? `this drill has no ${what}s` : `there are ${known.join(', ')}`;
+    const hint = known.length === 0 ? `this drill has no ${what}s` : `known: ${known.join(', ')}`;
     this.#problem(path, `there is no ${what} "${name}" (${hint})`);
   }
 

@@ -250,7 +250,7 @@ it('shows a rebalance with its members and unassigned partitions, and escapes it
   expect(report).toMatch(/<h3>billing, generation \d+, at 1\.00 s/);
   expect(report).toContain('unassigned for up to 300 ms');
   expect(report).toContain('title="1 partition for 300 ms"');
-  expect(report).toContain('one is out: session timed out');
+  expect(report).toContain('one was removed: session timed out');
   expect(report).toContain('&lt;b&gt;a member left');
   expect(report).not.toContain('<b>a member left');
   expect(report).toContain('<td>12,345</td>');

@@ -121,7 +121,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
-      `<tr><td>${passed ? '✓ held' : '<span class="bad">✗ broken</span>'}</td><td class="text">${text(measureLabel(measure))}</td><td>${text(measureText(measure, actual))}</td><td>${text(expected)}</td></tr>`,
+      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(measureLabel(measure))}</td><td>${text(measureText(measure, actual))}</td><td>${text(expected)}</td></tr>`,
   );
   const questions = verdict.questions.map(
     ({ ask, actual, because, predicted }) =>

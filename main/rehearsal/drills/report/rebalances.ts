@@ -92,7 +92,7 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
         ? [mark(axis, lane.joinedMs, 'came', 'joined', `${lane.name} joined`)]
         : []),
       ...(isWithinTimeRange(picture, lane.removed?.atMs)
-        ? [mark(axis, lane.removed.atMs, 'out', 'out', `${lane.name} is out: ${lane.removed.reason}`)]
+        ? [mark(axis, lane.removed.atMs, 'out', 'out', `${lane.name} was removed: ${lane.removed.reason}`)]
         : []),
     ];
     return row(lane.name, `${spans}${held.join('')}${marks.join('')}`, lane.memberId);

@@ -23,14 +23,14 @@ test('round-trips random values of random schemas', () => {
 });
 
 test.each([
-  ['a text where there is one', ['null', 'string'], '"a"', '020261'],
+  ['a string', ['null', 'string'], '"a"', '020261'],
   ['null', ['null', 'string'], 'null', '00'],
-  ['the branch named, as Avro itself writes it', ['null', 'string'], '{"string":"a"}', '020261'],
+  ['a value wrapped in its branch name', ['null', 'string'], '{"string":"a"}', '020261'],
   ['a number without a fraction', ['null', 'double', 'long'], '3', '0406'],
-  ['a number that only the second holds', ['int', 'long'], '2147483648', '028080808010'],
+  ['a number too large for int', ['int', 'long'], '2147483648', '028080808010'],
   ['a record by its name', ['null', record({ name: 'a', type: 'int' })], '{"shop.R":{"a":1}}', '0202'],
   ['a record by its fields', ['null', record({ name: 'a', type: 'int' })], '{"a":1}', '0202'],
-  ['a time beside a text', ['null', { type: 'int', logicalType: 'date' }], '"1970-01-03"', '0204'],
+  ['a date given as a string', ['null', { type: 'int', logicalType: 'date' }], '"1970-01-03"', '0204'],
 ])('selects the union branch for %s', (_name, schema, json, hex) => {
   expect(hexOf(schema, json)).toBe(hex);
 });
@@ -74,7 +74,7 @@ test.each([
     '{"at":"2026-01-31T00:00:00.0001Z"}',
     'at: 2026-01-31T00:00:00.0001Z is more precise than the schema, which stores milliseconds',
   ],
-  [at('local-timestamp-micros'), '{"at":"2026-01-31T00:00:00Z"}', 'at: this time has no zone: leave Z out'],
+  [at('local-timestamp-micros'), '{"at":"2026-01-31T00:00:00Z"}', 'at: this is a local time: remove Z'],
   [record({ name: 'n', type: 'int' }), '{"n":2147483648}', 'n: 2147483648 does not fit into 32 bits'],
   [record({ name: 'n', type: 'long' }), '{"n":1.5}', 'n: a whole number is needed, not 1.5'],
   [record({ name: 'n', type: ['null', 'long'] }), '{"n":"x"}', 'n: a whole number is needed, not "x"'],

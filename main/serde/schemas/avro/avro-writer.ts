@@ -256,7 +256,7 @@ class AvroWriter {
     if (logical.kind === 'date')
       return hasTime ? this.#tracker.fail(`a date without a time is needed, not ${text}`) : nanoseconds;
     const isLocal = logical.kind === 'timestamp' && logical.isLocal;
-    if (isLocal && zone !== null) this.#tracker.fail(`this time has no zone: leave ${zone} out`);
+    if (isLocal && zone !== null) this.#tracker.fail(`this is a local time: remove ${zone}`);
     if (!isLocal && zone === null) this.#tracker.fail(`${text} needs a time and its zone, like 2026-01-31T12:00:00Z`);
     return nanoseconds;
   }

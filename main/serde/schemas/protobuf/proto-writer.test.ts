@@ -27,14 +27,9 @@ test('round-trips random values of random schemas', () => {
 });
 
 test.each([
+  ['omits default values', 'int32 n = 1; string s = 2; bool b = 3;', '{"n":0,"s":"","b":false}', ''],
   [
-    'what is its type’s default is not written',
-    'int32 n = 1; string s = 2; bool b = 3;',
-    '{"n":0,"s":"","b":false}',
-    '',
-  ],
-  [
-    'but where the schema tells it from nothing',
+    'writes a default if the field tracks presence',
     'optional int32 n = 1; oneof o { bool b = 3; }',
     '{"n":0,"b":false}',
     '08001800',
@@ -46,12 +41,12 @@ test.each([
     '0a0301ac0210011002',
   ],
   [
-    'fields go by number, and names may be those of JSON',
+    'orders fields by number and accepts JSON names',
     'string second_name = 2; int64 a = 1;',
     '{"secondName":"x","a":"5"}',
     '0805120178',
   ],
-  ['null is nothing', 'int32 n = 1; google.protobuf.Timestamp t = 2;', '{"n":null,"t":null}', ''],
+  ['omits null fields', 'int32 n = 1; google.protobuf.Timestamp t = 2;', '{"n":null,"t":null}', ''],
   ['bytes are Base64, or hex', 'bytes a = 1; bytes b = 2;', '{"a":"_w==","b":"0xff"}', '0a01ff1201ff'],
   ['enums by name or number', 'enum E { Z = 0; A = 1; } E a = 1; E b = 2;', '{"a":"A","b":7}', '08011007'],
   ['a map', 'map<int32, string> m = 1;', '{"m":{"7":"x"}}', '0a050807120178'],
