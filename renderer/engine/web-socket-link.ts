@@ -135,7 +135,7 @@ class WebSocketLink {
         reject(
           refused(
             'TIMED_OUT',
-            `The engine did not answer ${endpoint} within ${requestTimeoutMs / 1000} s.`,
+            `The engine did not respond to ${endpoint} within ${requestTimeoutMs / 1000} s.`,
             'The action can still succeed. Check the events.',
           ),
         );
@@ -149,7 +149,7 @@ class WebSocketLink {
     this.client.rejectPending(
       refused(
         'DISCONNECTED',
-        'The connection to the engine was lost before it answered.',
+        'The connection to the engine was lost before it responded.',
         'The action may have succeeded. Check before you repeat it.',
       ),
     );

@@ -25,7 +25,7 @@ export const brokerActions: readonly BrokerAction[] = ['kill', 'pause', 'resume'
 
 /** Returns the reason why `verb` is unavailable for the broker in its current state, or null if it is available. */
 export function brokerActionDisabledReason(verb: BrokerAction, broker: BrokerView): string | null {
-  if (isExternalBroker(broker)) return 'not our process';
+  if (isExternalBroker(broker)) return 'external broker';
   const status = brokerStatus(broker);
   const down = status === 'stopped' || status === 'killed' || status === 'crashed';
   if (verb === 'start') return down ? null : 'already running';

@@ -35,7 +35,7 @@ test('keeps a warning until it is replaced or its page is left', () => {
 
 test('reports a timeout as an unknown outcome, not as a failure', () => {
   const notices = new Notices();
-  const message = 'The engine did not answer broker.start within 30 s.';
+  const message = 'The engine did not respond to broker.start within 30 s.';
   notices.refused('Broker 2 could not be started', { ...refusal, code: 'TIMED_OUT', message });
   expect(notices.list).toMatchObject([{ title: 'Outcome unknown (TIMED_OUT)', detail: message }]);
 });

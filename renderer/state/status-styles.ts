@@ -73,7 +73,7 @@ export const replicaStatusStyles: Readonly<Record<ReplicaView['state'], StatusSt
     word: 'offline',
     shape: 'ring',
     tone: 'lost',
-    meaning: 'Its broker does not answer, or the log directory that holds it has failed.',
+    meaning: 'Its broker is not responding, or the log directory that holds it has failed.',
   },
 };
 
@@ -90,7 +90,8 @@ export const deadLeaderStyle: StatusStyle = {
   word: 'leader down',
   shape: 'hollow-diamond',
   tone: 'lost',
-  meaning: 'Still the leader in the metadata, but it does not answer. Writes fail until the controller elects another.',
+  meaning:
+    'Still the leader in the metadata, but it is not responding. Writes fail until the controller elects another.',
 };
 
 /** Style of a frozen leader. The cluster treats it as the leader until its session expires. */
@@ -131,7 +132,7 @@ export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> =
     word: 'Unreachable',
     shape: 'ring',
     tone: 'lost',
-    meaning: 'No broker answers. The page shows the last known state.',
+    meaning: 'No broker is responding. The page shows the last known state.',
   },
   stopping: { word: 'Stopping', shape: 'clock', tone: 'degraded', meaning: 'The cluster is shutting down.' },
   failed: {

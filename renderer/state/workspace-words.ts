@@ -28,7 +28,7 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   if (workspace.clone !== undefined) return cloneStatusStyles[workspace.clone];
   if (runBy !== null) {
     return {
-      word: 'Elsewhere',
+      word: 'In use',
       shape: 'disc',
       tone: 'muted',
       meaning: `Another Highwater runs this directory now (pid ${runBy}). Stop that one to use it here.`,
@@ -60,7 +60,12 @@ function connectionStatusStyle({ state, figures, problem }: WorkspaceView): Stat
   switch (state) {
     case 'running':
       return figures?.state === 'degraded'
-        ? { word: 'Unreachable', shape: 'triangle', tone: 'lost', meaning: 'No broker answers. Highwater tries again.' }
+        ? {
+            word: 'Unreachable',
+            shape: 'triangle',
+            tone: 'lost',
+            meaning: 'No broker is responding. Highwater tries again.',
+          }
         : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers answer.' };
     case 'starting':
       return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };
@@ -116,7 +121,7 @@ export function workspaceActionDisabledReason(
     return state === 'running' ? null : workspace.settings.kind === 'external' ? 'connect first' : 'start it first';
   }
   if (workspace.settings.kind === 'external') {
-    if (verb === 'reset') return 'not our data';
+    if (verb === 'reset') return 'external cluster';
     if (verb === 'start') return runs ? 'connected' : state === 'starting' ? 'is connecting' : null;
     if (verb === 'stop') return isTaken ? null : 'not connected';
     return verb !== 'duplicate' && isTaken ? 'disconnect first' : null;

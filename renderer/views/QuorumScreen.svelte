@@ -30,7 +30,7 @@
     {/snippet}
   </PageHead>
   {#if external && quorum.nodes.length === 0}
-    <NeedsLocal title="No metadata quorum to see">{whyNone}</NeedsLocal>
+    <NeedsLocal title="Metadata quorum unavailable">{whyNone}</NeedsLocal>
   {:else}
     <QuorumNodes />
     <Tabs

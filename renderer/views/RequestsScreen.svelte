@@ -127,7 +127,7 @@
     ...(filter.client === '' ? [clientColumn] : []),
     { id: 'broker', label: 'Broker', width: 56, align: 'end', text: (row) => `${row.brokerId}` },
     { id: 'api', label: 'Request', width: 150, cell: apiCell },
-    { id: 'subject', label: 'About', width: 100, grow: true, text: (row) => row.subject, quiet: true },
+    { id: 'subject', label: 'Subject', width: 100, grow: true, text: (row) => row.subject, quiet: true },
     { id: 'outcome', label: 'Outcome', width: selected === null ? 170 : 110, cell: outcomeCell },
     {
       id: 'in',
@@ -173,7 +173,7 @@
 
 {#snippet apiCell(row: RequestView)}
   <span class="api truncate">{row.api}</span><span class="version">v{row.apiVersion}</span>
-  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="tried again" data-tip="Retry of a failed request"
+  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="retried" data-tip="Retry of a failed request"
       ><Repeat size={12} /></span
     >{/if}
 {/snippet}

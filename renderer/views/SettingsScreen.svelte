@@ -55,7 +55,7 @@
         : [{ name: 'Among brokers and controllers', value: isBetweenNodes ? protocol : 'PLAINTEXT', copy: false }]),
       ...(tls?.files ? [{ name: 'Clients trust', value: tls.files.authority, copy: true }] : []),
       ...(tls?.certificateEndsMs
-        ? [{ name: 'Certificate ends', value: formatDateTime(tls.certificateEndsMs), copy: false }]
+        ? [{ name: 'Certificate expires', value: formatDateTime(tls.certificateEndsMs), copy: false }]
         : []),
     ];
   }
@@ -71,7 +71,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" tabindex="0" role="region" aria-label="Settings">
     <section aria-labelledby="settings-look">
-      <h2 id="settings-look">Look</h2>
+      <h2 id="settings-look">Appearance</h2>
       <div class="grid">
         <span>Theme <kbd>t</kbd></span>
         <Segmented
@@ -113,7 +113,7 @@
           <span class="caption mono">__consumer_offsets, __transaction_state, _schemas</span>
         </div>
         <span>Keyboard <kbd>?</kbd></span>
-        <Button size="small" onclick={() => (screen.keysOpen = true)}>What every key does</Button>
+        <Button size="small" onclick={() => (screen.keysOpen = true)}>Keyboard shortcuts</Button>
       </div>
     </section>
     <section aria-labelledby="settings-cluster">

@@ -159,7 +159,7 @@ test('a rebalance shows the member that joined, the moved partitions and how lon
   for (const partition of second.partitions) {
     await expect(moves.getByRole('row', { name: `orders-${partition}` })).toContainText(/packer.*sorter.*m?s/);
   }
-  await expect(moves.getByRole('row', { name: /the same again/ })).toHaveCount(6 - second.partitions.length);
+  await expect(moves.getByRole('row', { name: /same member/ })).toHaveCount(6 - second.partitions.length);
   await expectAccessible(app);
 
   await second.consumer.disconnect();
@@ -231,7 +231,7 @@ test('killing the controller shows the election on the Quorum and Events screens
   await app.keyboard.type(`leader ${leader} →`);
   await expect(log.getByRole('row').nth(1)).toContainText(/\w-\d+: leader \d → \d, epoch \d → \d, ISR/);
   await log.getByRole('row').nth(1).click();
-  await expect(app.getByRole('complementary', { name: 'Chosen record' })).toContainText('"leader"');
+  await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('"leader"');
 
   await go(app, 'Events');
   await app.getByLabel('Words, orders-3, kind, id').fill('leader elected');

@@ -72,8 +72,8 @@ test('a production connection asks before deleting a topic, and a read-only conn
   await page.getByRole('dialog').getByRole('button', { name: 'Delete topic' }).click();
   const question = page.getByRole('dialog', { name: 'Shop is a production cluster' });
   await expect(question).toContainText('deletes topic invoices');
-  await expect(question.getByRole('button', { name: 'Do it' })).toBeDisabled();
-  await question.getByRole('button', { name: 'Change nothing' }).click();
+  await expect(question.getByRole('button', { name: 'Confirm' })).toBeDisabled();
+  await question.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByText('Nothing was changed')).toBeVisible();
 
   await page.goto(`${url}#/@shop/drills`);

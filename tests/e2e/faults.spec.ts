@@ -46,9 +46,9 @@ test('the Network panel previews the effect of a fault preset, and heals a singl
   await clusterPage.open(server.url);
   await page.getByRole('button', { name: 'Network' }).click();
   const network = page.getByRole('region', { name: 'Network' });
-  const grid = network.getByRole('grid', { name: 'Links from each to each' });
+  const grid = network.getByRole('grid', { name: 'Network links' });
   const faults = page.getByRole('region', { name: 'Active faults' });
-  const follows = network.getByRole('status', { name: 'What follows' });
+  const follows = network.getByRole('status', { name: 'Effects' });
   await expect(follows).toContainText('All links work');
 
   await network.getByRole('button', { name: 'Presets' }).click();

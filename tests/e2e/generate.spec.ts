@@ -41,7 +41,7 @@ test('generates messages from a schema and from a template at the requested rate
     await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();
     await expectAccessible(page);
     await bar.getByRole('button', { name: 'Stop' }).click();
-    await expect(bar.getByText(/orders got [\d,]+ generated messages/)).toBeVisible();
+    await expect(bar.getByText(/orders received [\d,]+ generated messages/)).toBeVisible();
     await bar.getByRole('button', { name: 'Dismiss' }).click();
     await expect(bar).toBeHidden();
 
@@ -54,7 +54,7 @@ test('generates messages from a schema and from a template at the requested rate
     await notes.getByLabel('Duration in seconds').fill('1');
     await notes.getByLabel('Messages per second').fill('50');
     await notes.getByRole('button', { name: 'Start' }).click();
-    await expect(page.getByText('notes got 50 generated messages')).toBeVisible();
+    await expect(page.getByText('notes received 50 generated messages')).toBeVisible();
   } finally {
     await cluster.down();
   }

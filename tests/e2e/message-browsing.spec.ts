@@ -66,7 +66,7 @@ test('returning to the Messages screen restores the user’s last query, but not
   await screenLink(page, 'Topics').click();
   await screenLink(page, 'Messages').click();
   await expect(page).toHaveURL(address);
-  await expect(page.getByRole('complementary', { name: 'Chosen message' })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Selected message' })).toBeVisible();
 
   await page.goto(`${server.url}#/messages/payments?where=size+>+1`);
   await expect(page.getByText('This link has a filter expression')).toBeVisible();

@@ -61,7 +61,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
   }
   await produce.getByRole('button', { name: 'Close' }).first().click();
 
-  const details = page.getByRole('complementary', { name: 'Chosen message' });
+  const details = page.getByRole('complementary', { name: 'Selected message' });
   for (const [offset, hash] of hashes.entries()) {
     await grid.getByRole('row', { name: new RegExp(`key-${offset}`) }).click();
     await expect(details.getByText(`@ ${offset}`)).toBeVisible();

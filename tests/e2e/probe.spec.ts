@@ -24,7 +24,7 @@ test('probing a faulty program finds a failure, which can be replayed and saved 
   await page.getByRole('textbox', { name: 'Reads topics' }).fill('orders');
   await page.getByRole('textbox', { name: 'Writes topics' }).fill('invoices');
   await page.getByRole('button', { name: 'Probe it' }).click();
-  const probe = page.getByRole('region', { name: 'Probe at work' });
+  const probe = page.getByRole('region', { name: 'Running probe' });
   await expect(probe).toContainText('1 moment broke it so far', { timeout: 60_000 });
   await expectAccessible(page, 'probe');
   await probe.getByRole('button', { name: 'Stop' }).click();

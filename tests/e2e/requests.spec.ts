@@ -72,7 +72,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
   const clients = page.getByRole('grid', { name: 'Clients' });
   const requests = page.getByRole('grid', { name: 'Requests, newest first' });
-  const details = page.getByRole('complementary', { name: 'Chosen request' });
+  const details = page.getByRole('complementary', { name: 'Selected request' });
 
   await expect(requests.getByRole('row', { name: /parcel-service/ }).first()).toBeVisible();
   await clients.getByRole('row', { name: /parcel-service/ }).click();
@@ -116,7 +116,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await expect(attempts.last()).toContainText(`broker ${first}`);
   await expect(attempts.last()).toContainText('ok');
   await attempts.last().click();
-  await expect(requests.getByRole('img', { name: 'tried again' }).first()).toBeVisible();
+  await expect(requests.getByRole('img', { name: 'retried' }).first()).toBeVisible();
 });
 
 test('inter-broker requests are shown only when enabled, and pausing stops the recording @extended', async ({
@@ -161,7 +161,7 @@ test('holding back a Produce request explains the effect on the producer, and th
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
   // After the release, the panel stays open, shows the request's outcome and takes the keyboard focus.
-  await expect(held).toContainText(/was released after .*parcel-service asked broker \d for Produce/);
+  await expect(held).toContainText(/was released after .*parcel-service sent Produce to broker \d/);
   await expect(held).toBeFocused();
   await held.getByRole('button', { name: 'Close the held message' }).click();
   await expect(held).toHaveCount(0);
@@ -170,10 +170,10 @@ test('holding back a Produce request explains the effect on the producer, and th
 
   // Use the details panel to hold the next Produce request. Dropping that request closes the connection, and the
   // producer retries.
-  const details = page.getByRole('complementary', { name: 'Chosen request' });
+  const details = page.getByRole('complementary', { name: 'Selected request' });
   await details.getByRole('button', { name: 'Hold the next' }).click();
   await held.getByRole('button', { name: 'Drop' }).click();
-  await expect(held).toContainText(/was dropped after .*parcel-service asked broker \d for Produce.*: ok/);
+  await expect(held).toContainText(/was dropped after .*parcel-service sent Produce to broker \d.*: ok/);
 });
 
 test('the Requests screen compares how two clients react to the same fault @extended', async ({

@@ -181,9 +181,9 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await expect(page.getByText('2 topics selected')).toBeVisible();
   await page.getByRole('button', { name: 'Move replicas…' }).click();
   const plan = page.getByRole('dialog', { name: 'Replicas of 2 topics' });
-  await plan.getByLabel('Replicas each').fill('2');
+  await plan.getByLabel('Replication factor').fill('2');
   await expect(plan.getByRole('status').first()).toContainText('nothing is copied');
-  await plan.getByLabel('Take off broker').selectOption('3');
+  await plan.getByLabel('Move off broker').selectOption('3');
   await expect(plan.getByRole('status').first()).toContainText('can’t leave');
   await expectAccessible(page, 'plan', '[role=dialog]');
   await page.keyboard.press('Escape');
@@ -227,7 +227,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   await open('#/messages/orders');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });
   await grid.getByRole('row').nth(2).click();
-  const details = page.getByRole('complementary', { name: 'Chosen message' });
+  const details = page.getByRole('complementary', { name: 'Selected message' });
   await expect(details.getByRole('region', { name: 'Text of the value' })).toContainText('"customer"');
   await details.getByRole('tab', { name: 'Details' }).click();
   await expect(details).toContainText('Leader epoch');
@@ -289,12 +289,12 @@ test('a message produced in the UI is listed at once, and the Refresh button cou
   await open('#/messages/fresh');
   await page.getByRole('button', { name: 'Write the first message' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('How many').fill('0');
+  await dialog.getByLabel('Count').fill('0');
   await expect(dialog.getByRole('alert')).toContainText('From 1 to 10,000');
   await dialog.getByRole('button', { name: 'Produce' }).click();
-  await expect(dialog.getByLabel('How many')).toBeFocused();
+  await expect(dialog.getByLabel('Count')).toBeFocused();
   await expect(dialog.getByRole('status')).toBeEmpty();
-  await dialog.getByLabel('How many').fill('1');
+  await dialog.getByLabel('Count').fill('1');
   await dialog.getByLabel('Key', { exact: true }).fill('first');
   await dialog.getByRole('button', { name: 'Produce' }).click();
   await expect(dialog.getByRole('status')).toContainText('offset 0');
@@ -343,7 +343,7 @@ test('the “comfortable rows” setting makes table rows 8 pixels taller @exten
 test('Escape closes the dialog first, then the details panel @extended', async ({ page, open }) => {
   await open('#/messages/orders');
   await page.getByRole('grid', { name: 'Messages of orders' }).getByRole('row').nth(2).click();
-  const details = page.getByRole('complementary', { name: 'Chosen message' });
+  const details = page.getByRole('complementary', { name: 'Selected message' });
   await details.getByRole('button', { name: 'Produce again…' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');

@@ -75,7 +75,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   await clusters.choose('Orders dev', 'Duplicate…');
   await clusters
     .dialog()
-    .getByRole('switch', { name: /With its data/ })
+    .getByRole('switch', { name: /Copy data/ })
     .click();
   await clusters.dialog().getByRole('button', { name: 'Duplicate' }).click();
   await clusters.details('Orders dev copy').getByRole('button', { name: 'Start' }).click();

@@ -57,7 +57,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await navigateToHash(page, '#/cluster?network=shown');
       await page.getByRole('button', { name: 'Presets' }).click();
       await page.getByRole('menuitem', { name: /^Isolate the controller/ }).click();
-      await page.getByRole('status', { name: 'What follows' }).getByText('loses its majority').waitFor();
+      await page.getByRole('status', { name: 'Effects' }).getByText('loses its majority').waitFor();
     },
     after: (page) => page.getByRole('button', { name: 'Discard' }).click(),
   },
@@ -87,7 +87,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await navigateToHash(page, '#/messages/transfers');
       await row(page, /debit/);
       await page.locator('main').getByRole('row', { name: /debit/ }).first().click();
-      await page.getByRole('complementary', { name: 'Chosen message' }).waitFor();
+      await page.getByRole('complementary', { name: 'Selected message' }).waitFor();
     },
   },
   at('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),

@@ -46,7 +46,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
     hash: '#/cluster?view=table',
     ready: '[aria-label="Partitions by broker"] [role="rowheader"][aria-label]',
   },
-  { name: 'The network', hash: '#/cluster?network=shown', ready: '[aria-label="Links from each to each"]' },
+  { name: 'The network', hash: '#/cluster?network=shown', ready: '[aria-label="Network links"]' },
 ];
 
 /** The lists that are longer than the window, each with the selector of its scroll container. */

@@ -145,7 +145,7 @@
         </Field>
       {/if}
     {/if}
-    <Field label="User" hint="* for everybody">
+    <Field label="User" hint="* for all users">
       {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value={principal} />{/snippet}
     </Field>
     <Field label="From" hint="empty: anywhere">

@@ -63,7 +63,7 @@
     try {
       await cluster.bridge.request('access.deleteAcl', acl);
       notices.done(`${acl.principal}: ${acl.operation} on ${acl.resourceType} ${acl.resourceName} was deleted.`, {
-        label: 'Put it back',
+        label: 'Restore',
         run: () => void restoreAcl(acl),
       });
     } catch (error) {
@@ -143,7 +143,7 @@
     columns={[
       {
         id: 'principal',
-        label: 'Who',
+        label: 'Principal',
         width: 160,
         grow: true,
         text: (acl) => acl.principal,

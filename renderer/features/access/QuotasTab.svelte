@@ -47,7 +47,7 @@
   columns={[
     {
       id: 'who',
-      label: 'Who',
+      label: 'Entity',
       width: 240,
       grow: true,
       text: (row) => quotaEntityText(row.entity),

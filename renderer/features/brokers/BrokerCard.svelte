@@ -94,7 +94,7 @@
   {/if}
   {#if status === 'unreachable'}
     <div class="problem" data-tip={statusStyle.meaning}>
-      {broker.lastSeenWallMs ? `Last seen ${formatTime(broker.lastSeenWallMs)}` : 'Never answered'}
+      {broker.lastSeenWallMs ? `Last seen ${formatTime(broker.lastSeenWallMs)}` : 'Never responded'}
     </div>
   {:else if status === 'absent'}
     <div class="problem">{statusStyle.meaning}</div>

@@ -113,7 +113,7 @@
       { value: 'changed', label: 'Not default', count: formatCount(configs.filter(isChanged).length) },
       {
         value: 'dynamic',
-        label: 'Can be changed now',
+        label: 'Dynamic',
         count: formatCount(configs.filter((each) => !each.readOnly).length),
       },
     ]}
@@ -136,7 +136,7 @@
       sortBy: (config) => config.name,
     },
     { id: 'value', label: 'Value', width: 240, grow: true, cell: valueCell },
-    { id: 'source', label: 'Comes from', width: 110, cell: sourceCell, sortBy: (config) => config.source },
+    { id: 'source', label: 'Source', width: 110, cell: sourceCell, sortBy: (config) => config.source },
     { id: 'kind', label: 'Type', width: 80, quiet: true, text: (config) => config.kind },
     { id: 'edit', label: '', width: 84, align: 'end', cell: editCell },
   ] satisfies Column<ConfigView>[]}

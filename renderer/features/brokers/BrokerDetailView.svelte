@@ -75,7 +75,7 @@
   {:else if tab === 'log'}<BrokerLogFile {brokerId} />
   {:else if tab === 'metrics'}<BrokerMetrics {brokerId} {elsewhere} />
   {:else if !isResponsive}
-    <EmptyState title="Broker {broker.id} does not answer">
+    <EmptyState title="Broker {broker.id} is not responding">
       Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available while it runs.
       {#snippet actions()}
         {#if elsewhere}<Button onclick={() => router.go('brokers')}>All brokers</Button>

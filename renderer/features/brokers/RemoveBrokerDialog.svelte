@@ -36,7 +36,7 @@
     onsubmit={remove}
     onclose={() => (screen.brokerToRemove = null)}
     submit="Remove broker"
-    submitting="Asking…"
+    submitting="Removing…"
     close="Keep it"
     danger
   >

@@ -60,15 +60,15 @@ export function buildBrokerMenu(
     label: 'Remove…',
     hint: 'moves its replicas first',
     icon: LogOut,
-    blocked: isExternalBroker(broker) ? 'not our process' : broker.isAdded === true ? null : 'is a quorum voter',
+    blocked: isExternalBroker(broker) ? 'external broker' : broker.isAdded === true ? null : 'is a quorum voter',
     run: () => (screen.brokerToRemove = broker.id),
   };
   const moveReplicasItem: MenuItem = {
     kind: 'action',
     label: 'Move all replicas off…',
-    hint: 'a plan first',
+    hint: 'shows a plan first',
     icon: ArrowRightFromLine,
-    blocked: broker.replicaCount === 0 ? 'it has none' : null,
+    blocked: broker.replicaCount === 0 ? 'no replicas' : null,
     run: () => (screen.move = { offBroker: broker.id }),
   };
   return [

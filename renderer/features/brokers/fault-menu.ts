@@ -49,7 +49,7 @@ export function buildFaultMenu(
     label,
     hint,
     icon,
-    blocked: isExternalBroker(broker) ? 'not our process' : null,
+    blocked: isExternalBroker(broker) ? 'external broker' : null,
     run: () => void actions.addFault(fault(broker.id)),
   }));
   const failRequests: MenuItem = {
@@ -57,7 +57,7 @@ export function buildFaultMenu(
     label: failRequestsLabel,
     hint: 'with an error code',
     icon: CircleX,
-    blocked: isExternalBroker(broker) ? 'not our process' : null,
+    blocked: isExternalBroker(broker) ? 'external broker' : null,
     run: () => (screen.brokerToFail = broker.id),
   };
   const powerOff: MenuItem = {

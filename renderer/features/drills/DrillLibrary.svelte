@@ -221,7 +221,7 @@
         </div>
         {#if drill}
           <Button onclick={() => router.setQuery({ edit: editing ? null : 'yes' })}
-            >{editing ? 'Back to the story' : 'Edit the file'}</Button
+            >{editing ? 'Back to the description' : 'Edit the file'}</Button
           >
         {/if}
         <Button look="primary" disabled={busy || starting} onclick={() => void confirmOrRun()}>
@@ -230,7 +230,7 @@
       </header>
       {#if refusal}<RefusalBox {refusal} />{/if}
       {#if busy}<p class="note">
-          <StateGlyph shape="clock" tone="degraded" /> A drill runs.
+          <StateGlyph shape="clock" tone="degraded" /> A drill is running.
           <a href={router.href('drills', ['run'])}>Watch it</a>
         </p>{/if}
       {#if editing}
@@ -298,7 +298,7 @@
           has a new leader" can reveal the outcome.
         -->
         <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
-          <summary>What will be done</summary>
+          <summary>Steps</summary>
           <ol>
             {#each drill.steps as step, index (index)}<li>{step}</li>{/each}
           </ol>

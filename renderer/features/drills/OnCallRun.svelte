@@ -123,7 +123,7 @@
         where="Where?"
         choices={incidentRepairs}
         places={onCall.places}
-        button={repairing ? 'Being done' : 'Request repair'}
+        button={repairing ? 'In progress' : 'Request repair'}
         disabled={isBusy || repairing}
         onchoose={repair}
       />

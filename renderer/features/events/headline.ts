@@ -32,7 +32,7 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
   killed: 'is down (killed)',
   crashed: 'is down (crashed)',
   absent: 'is gone',
-  unreachable: 'does not answer',
+  unreachable: 'is not responding',
 };
 
 /**
@@ -41,7 +41,7 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
  */
 export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterHeadline {
   const { facts, brokers } = model;
-  if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');
+  if (isUnreachable(model)) return bad('No broker is responding. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
   if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
   if (facts.state === 'failed') return bad('The cluster is not running.');

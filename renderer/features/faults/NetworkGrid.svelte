@@ -73,7 +73,7 @@
 <div
   class="grid"
   role="grid"
-  aria-label="Links from each to each"
+  aria-label="Network links"
   aria-multiselectable="true"
   aria-activedescendant={focused ? `${uid}-${active.row}-${active.column}` : undefined}
   tabindex="0"

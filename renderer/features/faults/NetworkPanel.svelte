@@ -194,8 +194,8 @@
         {/each}
       </div>
     </div>
-    <div class="outlook" role="status" aria-label="What follows">
-      <h3>{changed.length > 0 ? 'What would follow' : 'What follows'}</h3>
+    <div class="outlook" role="status" aria-label="Effects">
+      <h3>{changed.length > 0 ? 'Predicted effects' : 'Effects'}</h3>
       <ul>
         {#each predictionLines as sentence (sentence)}<li>{sentence}</li>{:else}<li class="caption">
             All links work.

@@ -70,7 +70,10 @@ test('predicts that an isolated controller node is replaced, is fenced as a brok
 });
 
 test('predicts that a controller loses its majority if it can receive but not send', () => {
-  expect(predictForDraft(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
+  expect(predictForDraft(preset('Controller cannot send'))).toMatchObject({
+    keepsController: false,
+    controllers: [2, 3],
+  });
 });
 
 test('without any majority, no leaders change and acks=all writes block', () => {

@@ -45,12 +45,12 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
       draft: both([busiest], without(busiest), cut),
     },
     {
-      label: 'Controller unheard',
+      label: 'Controller cannot send',
       hint: `broker ${controller} receives, but can’t send`,
       draft: draftOf([[[controller], without(controller)]], cut),
     },
     {
-      label: 'Controller deaf',
+      label: 'Controller cannot receive',
       hint: `broker ${controller} sends, but can’t receive`,
       draft: draftOf([[without(controller), [controller]]], cut),
     },

@@ -25,7 +25,7 @@
       </p>
     {:else}
       <p class="truncate">
-        <b>{topic}</b> got {plural(run.written, 'generated message')} in {formatDuration(run.tookMs)}
+        <b>{topic}</b> received {plural(run.written, 'generated message')} in {formatDuration(run.tookMs)}
       </p>
     {/if}
     {#if run.failed > 0}

@@ -54,7 +54,7 @@
       onopen={(row) => router.go('events', [], { event: row.id })}
       tone={(row) => (row.tookMs === null && row.members === null ? 'degraded' : null)}
       columns={[
-        { id: 'time', label: 'Began', width: 118, text: (row) => formatTimestamp(row.wallMs) },
+        { id: 'time', label: 'Started', width: 118, text: (row) => formatTimestamp(row.wallMs) },
         {
           id: 'took',
           label: 'Took',
@@ -66,7 +66,7 @@
         },
         {
           id: 'kind',
-          label: 'How',
+          label: 'Type',
           width: 92,
           tip: 'Eager or cooperative, judged by whether members kept partitions when they joined again',
           text: (row) => row.kind ?? unknown,
@@ -105,7 +105,7 @@
           text: gapText,
         },
         { id: 'assignor', label: 'Assignor', width: 150, quiet: true, text: (row) => row.assignor ?? unknown },
-        { id: 'reason', label: 'Why', width: 160, grow: true, text: (row) => row.reason || unknown },
+        { id: 'reason', label: 'Reason', width: 160, grow: true, text: (row) => row.reason || unknown },
       ] satisfies Column<Rebalance>[]}
     >
       {#snippet empty()}

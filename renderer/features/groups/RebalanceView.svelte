@@ -34,7 +34,7 @@
   function gapText(move: PartitionMove): string {
     const gap = gapOf(move);
     if (gap !== null) return formatDuration(gap);
-    return move.to === null ? 'still' : unknown;
+    return move.to === null ? 'still unassigned' : unknown;
   }
 </script>
 
@@ -78,7 +78,7 @@
         id: 'to',
         label: 'To',
         width: 180,
-        text: (move) => (move.to === move.from && move.to !== null ? 'the same again' : nameOf(move.to)),
+        text: (move) => (move.to === move.from && move.to !== null ? 'same member' : nameOf(move.to)),
         sortBy: (move) => nameOf(move.to),
       },
       {

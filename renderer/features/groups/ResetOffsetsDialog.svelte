@@ -29,7 +29,7 @@
     shift: 'Shift by a number of records',
     offset: 'One offset',
     timestamp: 'A point in time',
-    duration: 'A time ago',
+    duration: 'Duration before now',
   };
   const choices: readonly To[] = ['earliest', 'latest', 'shift', 'offset', 'timestamp', 'duration'];
   const previewAfterMs = 250;
@@ -179,13 +179,13 @@
             text: nameOf,
           },
           { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
-          { id: 'after', label: 'Will be', width: 110, align: 'end', text: (row) => formatCount(row.after) },
+          { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
           { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
           { id: 'skipped', label: 'Skipped', width: 100, align: 'end', text: (row) => formatCount(row.skipped) },
         ] satisfies Column<OffsetResetRow>[]}
       >
         {#snippet empty()}<p class="none">
-            {plan.loading ? 'Asking the cluster…' : 'No partition is affected.'}
+            {plan.loading ? 'Loading the preview…' : 'No partition is affected.'}
           </p>{/snippet}
       </DataTable>
     </div>

@@ -37,8 +37,8 @@ test('outageSubjects lists the affected partitions and groups, and marks those t
   );
   expect(rows.map((row) => [routeForAffectedItem(row), row.note])).toEqual([
     [['topics', ['my-topic', '0']], 'Offline'],
-    [['topics', ['my-topic', '1']], 'Offline (already now)'],
-    [['groups', ['billing']], 'Cannot read my-topic-0, my-topic-1 (already now)'],
+    [['topics', ['my-topic', '1']], 'Offline (already the case)'],
+    [['groups', ['billing']], 'Cannot read my-topic-0, my-topic-1 (already the case)'],
   ]);
 });
 

@@ -48,7 +48,11 @@ export function listAffectedByOutage(prediction: OutagePrediction): AffectedItem
   const { already, unknown } = prediction;
   const partitions = (names: readonly string[], note: string, before: readonly string[] = []): AffectedItem[] => {
     const known = new Set(before);
-    return names.map((name) => ({ kind: 'partition', name, note: known.has(name) ? `${note} (already now)` : note }));
+    return names.map((name) => ({
+      kind: 'partition',
+      name,
+      note: known.has(name) ? `${note} (already the case)` : note,
+    }));
   };
   const stoppedBefore = new Set(already.groupsStopped);
   const groups = (names: readonly string[], note: string): AffectedItem[] =>
@@ -71,7 +75,7 @@ export function listAffectedByOutage(prediction: OutagePrediction): AffectedItem
         ...prediction.groupCauses.map((group): AffectedItem => ({
           kind: 'group',
           name: group.groupId,
-          note: `${describeStop(group)}${stoppedBefore.has(group.groupId) ? ' (already now)' : ''}`,
+          note: `${describeStop(group)}${stoppedBefore.has(group.groupId) ? ' (already the case)' : ''}`,
         })),
         ...groups(prediction.groupsStarved, 'Runs, but gets no new records from partitions that refuse writes'),
         ...groups(unknown.groups, 'Unknown'),

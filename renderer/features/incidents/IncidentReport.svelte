@@ -34,7 +34,7 @@
           <li>
             {#if signal.atMs !== null}{@const atMs = signal.atMs}
               <button type="button" onclick={() => onseek(atMs)}>after {timeSinceFailureText(report, atMs)}</button>
-            {:else}<span class="never">not this time</span>{/if}
+            {:else}<span class="never">not observed</span>{/if}
             <div>
               <b>{signal.sees}</b>
               <span>{signal.screen}</span>

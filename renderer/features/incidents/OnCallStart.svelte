@@ -46,7 +46,7 @@
   </p>
   <div class="choices">
     <Segmented
-      label="How hard"
+      label="Difficulty"
       value={level}
       choices={[
         { value: 'any', label: 'Any' },
@@ -64,7 +64,7 @@
     <Phone size={14} /> Go on call
   </Button>
   {#if refusal}<RefusalBox {refusal} />{/if}
-  {#if busy}<p class="note">A drill runs. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
+  {#if busy}<p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
   <p class="note">
     It runs on this cluster, with topics and clients of its own (drill-…). Other clients are affected, too.
   </p>

@@ -27,6 +27,6 @@ const recurringWithinMs = 2_500;
 export function logRepetitionText({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;
-  if (nowMs - untilMs < recurringWithinMs) return `${times}, still`;
+  if (nowMs - untilMs < recurringWithinMs) return `${times}, ongoing`;
   return untilMs - atMs < 100 ? times : `${times}, for ${formatDuration(untilMs - atMs)}`;
 }

@@ -103,7 +103,7 @@
     router.go('drills', ['runs', runId], record.sending ? { at: String(record.sending.sentMs) } : {});
 </script>
 
-{#snippet empty()}<EmptyState title={run.loading ? 'Reading the run' : 'No record is here'} />{/snippet}
+{#snippet empty()}<EmptyState title={run.loading ? 'Reading the run' : 'No records'} />{/snippet}
 
 <section aria-label="Records">
   <PanelHead {title}>
@@ -111,7 +111,7 @@
     {#snippet actions()}
       {#if ledger}
         <Segmented
-          label="Where they ended"
+          label="Outcome"
           value={bucket}
           choices={buckets.map((each) => ({
             value: each,

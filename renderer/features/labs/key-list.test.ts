@@ -19,7 +19,7 @@ test('parses hot keys with their percentages', () => {
 test('scales down shares that exceed 100 % and reports the problem', () => {
   const { keys, problem } = parseHotKeys('a 150, b 50');
   expect(keys.map(({ share }) => share)).toEqual([0.75, 0.25]);
-  expect(problem).toBe('the shares are 200 % together');
+  expect(problem).toBe('the shares add up to 200 %');
 });
 
 test('parses one key per line, and CSV with a count column', () => {

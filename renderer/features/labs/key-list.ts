@@ -20,7 +20,7 @@ export function parseHotKeys(text: string): ParsedHotKeys {
     else keys.push({ key: match[1], share });
   }
   const total = keys.reduce((sum, { share }) => sum + share, 0);
-  if (total > 1 + 1e-9) problem ??= `the shares are ${Math.round(total * 100)} % together`;
+  if (total > 1 + 1e-9) problem ??= `the shares add up to ${Math.round(total * 100)} %`;
   if (keys.length > hotKeysMax) problem ??= `more than ${hotKeysMax} hot keys`;
   // If the shares exceed 100 %, scale them down proportionally. `problem` reports this.
   const scale = Math.max(1, total);

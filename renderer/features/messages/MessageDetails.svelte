@@ -115,7 +115,7 @@
   ]);
 </script>
 
-<aside class="details" aria-label="Chosen message">
+<aside class="details" aria-label="Selected message">
   <PanelHead title="{topic}-{message.partition}" edge={false}>
     {#snippet facts()}<span class="offset">@ {formatCount(message.offset)}</span>{/snippet}
     {#snippet actions()}

@@ -463,7 +463,7 @@
           {/snippet}
         </Field>
       {/if}
-      <NumberField label="How many" hint="in one batch" min={1} max={10_000} required bind:value={count} />
+      <NumberField label="Count" hint="in one batch" min={1} max={10_000} required bind:value={count} />
     </div>
     {#snippet before()}<span class="done" role="status">{done ?? ''}</span>{/snippet}
   </DialogForm>

@@ -143,7 +143,7 @@
     },
     {
       label: 'Active segment is closed',
-      value: !isKnown ? unknown : roll === null ? 'not foreseeable' : until(roll.atMs),
+      value: !isKnown ? unknown : roll === null ? 'unknown' : until(roll.atMs),
       note: roll === null ? undefined : roll.reason === 'time' ? 'by segment.ms' : '≈, by segment.bytes',
       tip: 'The segment rolls with the first record after segment.ms has passed, or when it reaches segment.bytes.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
     },
@@ -220,7 +220,7 @@
     },
     {
       id: 'fate',
-      label: isCompacted ? 'A cleaning now' : 'With compaction',
+      label: isCompacted ? 'If compacted now' : 'With compaction',
       width: 178,
       text: (row) =>
         `${compactionOutcomeLabels[row.fate]}${row.by === null ? '' : `: ${formatCount(row.by)} is newer`}`,

@@ -46,7 +46,7 @@
       kind: 'action',
       label: 'Elect preferred leader',
       hint: view ? `broker ${preferredLeader(view)}` : undefined,
-      blocked: view && view.leader === preferredLeader(view) ? 'it leads' : null,
+      blocked: view && view.leader === preferredLeader(view) ? 'already the leader' : null,
       run: () => void actions.electPreferred(topic, partition),
     },
     {

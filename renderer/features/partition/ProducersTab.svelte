@@ -78,7 +78,7 @@
     and gaps (DescribeProducers, exact)</span
   >
   <span class="space"></span>
-  <Button size="small" onclick={onreload}>Ask again</Button>
+  <Button size="small" onclick={onreload}>Refresh</Button>
 </Toolbar>
 <DataTable
   rows={answer?.producers ?? []}

@@ -25,7 +25,7 @@
   }
 </script>
 
-<section aria-label="Probe at work">
+<section aria-label="Running probe">
   <header>
     <div>
       <h2 class="truncate">{probe.command.join(' ')}</h2>
@@ -37,10 +37,10 @@
   </header>
   {#if progress !== null && progress.planned > 0}
     <ProgressBar
-      label="Moments tried"
+      label="Faults injected"
       done={progress.tried}
       of={progress.planned}
-      text="{progress.tried} of {progress.planned} moments tried"
+      text="{progress.tried} of {progress.planned} faults injected"
     />
   {/if}
   <p class="found">{broken === 0 ? 'Nothing broke it so far.' : `${plural(broken, 'moment')} broke it so far.`}</p>

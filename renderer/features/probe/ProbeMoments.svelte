@@ -49,7 +49,7 @@
 <table>
   <caption class="visually-hidden">The program’s requests, and what happened when each was disturbed</caption>
   <thead>
-    <tr><th scope="col">Program</th><th scope="col" class="end">Cluster</th><th scope="col">Disturbed there</th></tr>
+    <tr><th scope="col">Program</th><th scope="col" class="end">Cluster</th><th scope="col">Injected faults</th></tr>
   </thead>
   {#each phases as { phase, title, steps } (phase)}
     {#if steps.length > 0}

@@ -73,7 +73,7 @@
     const { quorum } = model.current.facts;
     const parts = model.current.brokers.flatMap(({ id, process }) => {
       const node = quorum.nodes.find((each) => each.id === id);
-      if (process !== 'running' || node === undefined) return `node ${id} does not answer`;
+      if (process !== 'running' || node === undefined) return `node ${id} is not responding`;
       const missing = (facts?.highWatermark ?? 0) - node.logEndOffset;
       return missing > 0 ? `node ${id} is ${formatCount(missing)} behind` : [];
     });
@@ -84,7 +84,7 @@
 {#snippet epochCell(row: Row)}<EpochMark epoch={row.epoch} />{/snippet}
 {#snippet detail()}
   {#if selected}
-    <aside aria-label="Chosen record">
+    <aside aria-label="Selected record">
       <header>
         <h2 class="truncate">{selected.type}</h2>
         <span class="space"></span>

@@ -88,9 +88,7 @@
           <td
             >{#if row.node}<EpochMark epoch={row.node.epoch} />{:else}{unknown}{/if}</td
           >
-          <td
-            >{external || !row.node ? unknown : row.node.votedFor === null ? 'nobody' : `node ${row.node.votedFor}`}</td
-          >
+          <td>{external || !row.node ? unknown : row.node.votedFor === null ? 'none' : `node ${row.node.votedFor}`}</td>
           <td class="end">{formatCount(row.node?.logEndOffset ?? null)}</td>
           <td class="end">{formatCount(row.committed)}</td>
           <td>

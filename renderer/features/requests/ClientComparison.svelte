@@ -139,7 +139,7 @@
   </Toolbar>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="body" tabindex="0" role="region" aria-label="What both did">
+  <div class="body" tabindex="0" role="region" aria-label="Client activity">
     <table>
       <thead>
         <tr>

@@ -158,7 +158,7 @@
               {#each followed as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
               {#each requested as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
                 <li>
-                  {shown.held.clientId ?? 'The client'} asked broker {brokerId} for {api}{count > 1
+                  {shown.held.clientId ?? 'The client'} sent {api} to broker {brokerId}{count > 1
                     ? ` ×${formatCount(count)}`
                     : ''}: <span class:lost={isFailed}>{outcome}</span>
                 </li>

@@ -99,7 +99,7 @@
         </select>
       {/snippet}
     </Field>
-    <Field label="Asks for">
+    <Field label="API">
       {#snippet control(props)}
         <select {...props} value={chosenApi} onchange={(event) => (api = event.currentTarget.value)}>
           {#each apis as name (name)}<option value={name}>{name}</option>{/each}
@@ -116,7 +116,7 @@
       onchange={(part) => (message = part)}
       meaning={message === 'request'
         ? 'The broker has not received it yet.'
-        : 'The request succeeded, but the sender has not been told.'}
+        : 'The broker has handled the request, but the response has not arrived.'}
     />
     <NumberField
       label="At most"

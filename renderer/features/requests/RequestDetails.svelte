@@ -65,14 +65,14 @@
   {/if}
 {/snippet}
 
-<aside aria-label="Chosen request">
+<aside aria-label="Selected request">
   <PanelHead title="{request.api} v{request.apiVersion}">
     {#snippet facts()}<span class="caption truncate">{request.subject}</span>{/snippet}
     {#snippet actions()}<CloseButton label="Close details" onclick={onclose} />{/snippet}
   </PanelHead>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="facts" tabindex="0" role="region" aria-label="How it went">
+  <div class="facts" tabindex="0" role="region" aria-label="Outcome">
     <p class="caption">
       {request.clientId ?? 'A client without a name'} to broker {request.brokerId} at {formatClock(request.wallMs)},
       {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, answered with ${formatBytes(request.bytesOut)}` : ''}
@@ -87,8 +87,8 @@
     {/each}
     {#if request.state === 'lost'}
       <div class="error">
-        <strong>Never answered</strong>
-        <p>The connection closed or the broker died before it answered.</p>
+        <strong>No response</strong>
+        <p>The connection closed or the broker died before it responded.</p>
         <p>
           The client can’t know whether the request took effect. It connects to another broker, refreshes its metadata
           and retries; without idempotence records can be written twice.

@@ -26,7 +26,7 @@ test("measures a client's attempts, back-off, stale metadata time and outage dur
     requests: 7,
     failed: 2,
     errors: [
-      ['never answered', 1],
+      ['no response', 1],
       ['NOT_LEADER_OR_FOLLOWER', 1],
     ],
     retries: 2,
@@ -41,7 +41,7 @@ test("measures a client's attempts, back-off, stale metadata time and outage dur
 test('lists the steps from the first failure to the first success, merging repeated ones', () => {
   const { steps } = behaviorOf(throughElection, span);
   expect(steps.map(({ api, brokerId, outcome, count }) => `${api} ${brokerId} ${outcome} ${count}`)).toEqual([
-    'Produce 1 never answered 1',
+    'Produce 1 no response 1',
     'Metadata 2 ok 1',
     'Produce 2 NOT_LEADER_OR_FOLLOWER 1',
     'Metadata 2 ok 2',

@@ -74,7 +74,7 @@ export function describeHoldEffect({ api, message }: MessageHold, { from, client
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
   const [says, limit = null] = effects[api] ?? defaultEffect;
   return {
-    says: message === 'answer' ? `The request succeeded, but the sender has not been told. ${says}` : says,
+    says: message === 'answer' ? `The broker has handled the request, but the response has not arrived. ${says}` : says,
     limit,
   };
 }

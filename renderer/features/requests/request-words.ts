@@ -7,7 +7,7 @@ export type RequestPhase = { readonly name: 'queued' | 'handled' | 'waited' | 'h
 
 export const phaseNames: Readonly<Record<RequestPhase['name'], string>> = {
   queued: 'waiting for earlier requests or a quota',
-  handled: 'at work',
+  handled: 'processing',
   waited: 'waiting for replicas, records, members or the controller',
   held: 'ready, waiting for earlier responses',
 };
@@ -40,9 +40,9 @@ export function describeRequestOutcome({ state, errors, throttleMs }: RequestVie
   if (errors.length > 0) return errors.map(({ name }) => name).join(', ');
   switch (state) {
     case 'under way':
-      return 'under way';
+      return 'in flight';
     case 'lost':
-      return 'never answered';
+      return 'no response';
     case 'refused':
       return 'refused, connection closed';
     case 'none':

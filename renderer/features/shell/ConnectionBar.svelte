@@ -18,7 +18,7 @@
       <strong>Disconnected, reconnecting</strong>
       <span class="truncate">
         {cluster.model === null
-          ? 'The engine does not answer.'
+          ? 'The engine is not responding.'
           : 'You see the last known state. The cluster may still be running.'}
       </span>
       <span class="space"></span>

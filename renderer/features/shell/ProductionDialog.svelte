@@ -26,8 +26,8 @@
     <DialogForm
       onsubmit={() => question.answer(true)}
       onclose={() => question.answer(false)}
-      submit="Do it"
-      close="Change nothing"
+      submit="Confirm"
+      close="Cancel"
       danger
       disabled={!isNameConfirmed}
     >

@@ -46,7 +46,7 @@
     { id: 'value', label: 'Value', width: 250, grow: true, cell: valueCell, sortBy: (row) => row.value },
     {
       id: 'source',
-      label: 'Comes from',
+      label: 'Source',
       width: 110,
       cell: sourceCell,
       sortBy: (row) => configSourceLabels[row.source].order,

@@ -105,7 +105,7 @@
     </Field>
     <div class="way">
       <Segmented
-        label="Up to where"
+        label="Delete up to"
         value={mode}
         choices={[
           { value: 'time', label: 'Older than a time' },

@@ -98,7 +98,7 @@
         refusal = { code: first.code, message, advice: null };
       }
       const limits = limitedBefore.map((each) => `broker ${each.brokerId} ${formatByteRate(each.bytesPerSecond)}`);
-      note = limits.length === 0 ? '' : `Limits that were set elsewhere stay: ${formatList(limits)}.`;
+      note = limits.length === 0 ? '' : `Existing throttles are kept: ${formatList(limits)}.`;
       return first === undefined;
     } catch (error) {
       refusal = toRefusal(error);
@@ -183,7 +183,7 @@
     onsubmit={apply}
     onclose={() => (screen.move = null)}
     submit="Move"
-    submitting="Asking…"
+    submitting="Submitting…"
     close="Close"
     disabled={plan.size === 0}
     bind:refusal
@@ -197,9 +197,9 @@
           onclick={() => generatePlan({ kind: 'even' })}>Spread evenly</Button
         >
         <label
-          >Take off broker
+          >Move off broker
           <select
-            aria-label="Take off broker"
+            aria-label="Move off broker"
             value=""
             onchange={(event) => {
               generatePlan({ kind: 'empty', brokerId: Number(event.currentTarget.value) });
@@ -211,7 +211,7 @@
           </select></label
         >
         <NumberField
-          label="Replicas each"
+          label="Replication factor"
           inline
           min={1}
           max={brokers.length}

@@ -159,7 +159,7 @@
     {
       kind: 'action',
       label: 'Elect preferred leader',
-      blocked: row.leader === preferredLeader(row) ? 'it leads' : null,
+      blocked: row.leader === preferredLeader(row) ? 'already the leader' : null,
       run: () => void actions.electPreferred(topic, row.partition),
     },
   ]}

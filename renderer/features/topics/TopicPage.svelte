@@ -93,7 +93,7 @@
     {
       kind: 'action',
       label: 'Elect preferred leaders',
-      blocked: row?.misplaced === 0 ? 'all lead already' : null,
+      blocked: row?.misplaced === 0 ? 'all leaders are preferred' : null,
       run: () => void actions.electLeaders(topic, null, false),
     },
     {

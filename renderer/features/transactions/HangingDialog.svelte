@@ -94,7 +94,7 @@
         ] satisfies Column<HangingTransaction>[]}
       >
         {#snippet empty()}<p class="none">
-            {#if found.loading}Asking every leader…
+            {#if found.loading}Checking every leader…
             {:else if found.refusal === null}{unseen.length > 0
                 ? 'None in the partitions that could be checked.'
                 : 'None: every open transaction is known to its coordinator.'}{/if}

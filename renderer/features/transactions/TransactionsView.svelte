@@ -111,7 +111,7 @@
   {/if}
   {#if list.value && list.value.silentBrokers.length > 0}
     <span class="silent"
-      ><StateGlyph shape="triangle" tone="degraded" size={10} />without those of broker {formatList(
+      ><StateGlyph shape="triangle" tone="degraded" size={10} />missing: broker {formatList(
         list.value.silentBrokers,
       )}</span
     >
@@ -222,7 +222,7 @@
               >{/snippet}
           </EmptyState>
         {:else if list.value}
-          {#if model.current.facts.external}<EmptyState title="No transaction to see"
+          {#if model.current.facts.external}<EmptyState title="No visible transactions"
               >The coordinators report no transactions that this user may describe.</EmptyState
             >{:else}<EmptyState title="No transaction yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills

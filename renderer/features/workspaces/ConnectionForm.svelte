@@ -206,7 +206,7 @@
       />
       {#if draft.certificate.trim() !== ''}
         <PemField
-          label="Its private key"
+          label="Client private key"
           hint={draft.kept.includes('privateKey') ? 'PEM; empty: unchanged' : 'PEM, not encrypted'}
           bind:value={draft.privateKey}
           {draft}
@@ -248,7 +248,7 @@
         onclick={() => void testing.run({ id: workspace?.id ?? null, settings, secrets, withoutTls })}>Test</Button
       >
       {#if workspace === null}
-        <Switch label="Connect at once" checked={connectAtOnce} onchange={(checked) => (connectAtOnce = checked)} />
+        <Switch label="Connect now" checked={connectAtOnce} onchange={(checked) => (connectAtOnce = checked)} />
       {/if}
     {/snippet}
   </DialogForm>

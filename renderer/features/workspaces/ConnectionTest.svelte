@@ -32,7 +32,7 @@
     advertised: 'Broker',
     'registry-token': 'Token',
     registry: 'Registry',
-    'registry-login': 'Its login',
+    'registry-login': 'Registry login',
   };
   const lost = $derived(report?.brokers.filter(({ reachable }) => !reachable).map(({ id }) => id) ?? []);
   /** Whether every schema registry address failed the connection test. */

@@ -60,7 +60,7 @@
       <p class="note">Its data can be copied while it is stopped.</p>
     {:else}
       <Switch
-        label="With its data{size.value === null ? '' : `, ${formatBytes(size.value.bytes)}`}"
+        label="Copy data{size.value === null ? '' : `, ${formatBytes(size.value.bytes)}`}"
         checked={withData}
         onchange={(checked) => (withData = checked)}
       />

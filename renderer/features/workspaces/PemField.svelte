@@ -53,7 +53,7 @@
     try {
       onstore(await draft.openStore(store.bytes, { password: storePassword || null, keyPassword }));
       if (value.trim() === '') {
-        refusal = 'It holds nothing for this field.';
+        refusal = 'The key store has no matching certificate or key.';
         return;
       }
       [store, refusal, unreadable] = [null, null, null];

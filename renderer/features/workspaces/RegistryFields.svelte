@@ -78,7 +78,7 @@
   {#if !draft.readOnly}
     <div class="wide">
       <Switch
-        label="Refuse changes of schemas"
+        label="Block schema changes"
         checked={registry.readOnly}
         onchange={(checked) => (registry.readOnly = checked)}
       />

@@ -75,8 +75,8 @@
     <ChoiceField
       label="{noun} certificates"
       choices={[
-        { value: 'cluster', label: 'As for the cluster' },
-        { value: 'own', label: 'Its own' },
+        { value: 'cluster', label: 'Same as the cluster' },
+        { value: 'own', label: 'Separate' },
       ]}
       value={service.hasOwnTls ? 'own' : 'cluster'}
       onchange={(value) => (service.hasOwnTls = value === 'own')}
@@ -102,7 +102,7 @@
     />
     {#if service.certificate.trim() !== ''}
       <PemField
-        label="Its private key"
+        label="Client private key"
         hint={service.kept.includes('registryKey') ? 'PEM; empty: unchanged' : 'PEM, not encrypted'}
         bind:value={service.privateKey}
         {draft}

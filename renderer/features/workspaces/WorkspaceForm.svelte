@@ -166,7 +166,7 @@
       error={refusal?.code === 'PORT_TAKEN' || refusal?.code === 'BAD_OPTION' ? refusal.message : null}
       min={1}
       max={65535}
-      placeholder="any free one, then kept"
+      placeholder="automatic"
       bind:value={port}
     />
     <div class="wide">
@@ -236,7 +236,7 @@
     {/if}
     {#snippet before()}
       {#if workspace === null}
-        <Switch label="Start it at once" checked={startAtOnce} onchange={(checked) => (startAtOnce = checked)} />
+        <Switch label="Start now" checked={startAtOnce} onchange={(checked) => (startAtOnce = checked)} />
       {/if}
     {/snippet}
   </DialogForm>

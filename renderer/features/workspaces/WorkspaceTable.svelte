@@ -122,7 +122,7 @@
   tone={(row) => (row.state === 'failed' ? 'lost' : null)}
 >
   {#snippet empty()}
-    <EmptyState title="No cluster of that name">
+    <EmptyState title="No matching cluster">
       Searched {plural(total, 'cluster')}.
       {#snippet actions()}
         <Button onclick={() => router.setQuery({ filter: null })}>Show all</Button>
