@@ -255,3 +255,8 @@ test('the request rate is null before two samples exist', () => {
   expect(rateAt(0)).toBeNull();
   expect(rateAt(1_000)).toBe(0);
 });
+
+test('brokers keep reporting if an overloaded machine delays the renewal by half a minute', () => {
+  const { watches } = monitored();
+  expect(watches[0]?.[0]).toBeGreaterThan(30_000);
+});

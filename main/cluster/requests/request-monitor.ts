@@ -1,6 +1,5 @@
 // Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. Brokers stop
-// reporting after a few seconds unless they are told to continue, so the monitor renews that command while there are
-// subscribers.
+// reporting after a minute, so the monitor renews its command while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -39,7 +38,11 @@ export type RequestMonitorOptions = {
 const pushIntervalMs = 200;
 const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
-const leaseMs = 3 * pushIntervalMs * pushesPerRenewal;
+/**
+ * How long brokers report requests without a renewal. It must outlast a stall of this process on an overloaded machine,
+ * because the probe would misjudge a program whose requests it missed.
+ */
+const leaseMs = 60_000;
 /** Limit on the total size of all stored frames, in Base64 characters. */
 const storedCharactersMax = 32 * 1024 * 1024;
 const recentMax = 2000;
@@ -152,7 +155,10 @@ export class RequestMonitor {
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
-    const wallMs = clock.wallMs() - (clock.monotonicMs() - report.receivedMs);
+    // Read the monotonic clock first. A pause between the two readings then makes the request look later than it was,
+    // never earlier, so the probe cannot mistake a commit for one that preceded its result.
+    const ageMs = clock.monotonicMs() - report.receivedMs;
+    const wallMs = clock.wallMs() - ageMs;
     const view: RequestView = {
       id,
       wallMs,

@@ -114,7 +114,7 @@ export class RequestLog {
   #noteCommits({ id, api, wallMs }: RequestView): void {
     const commits = extractCommits(api, this.#fieldsOf(id), wallMs);
     this.commits.push(...commits);
-    for (const { group } of commits) this.groups.set(group, api.startsWith('Share') ? 'share' : 'offsets');
+    for (const { group, topic } of commits) this.#noteReader(api, group, topic);
   }
 
   #noteTopics({ id, api, client, subject }: RequestView): void {
@@ -126,11 +126,13 @@ export class RequestLog {
     // Newer versions of OffsetFetch have a list of groups, and older ones have a single group.
     for (const own of [fields, ...fieldList(fields, 'groups').map((each) => each.fields)]) {
       const group = fieldValue(own, 'groupId');
-      for (const topic of fieldList(own, 'topics').map(topicName)) {
-        this.groups.set(group, api === 'ShareFetch' ? 'share' : 'offsets');
-        this.readers.set(topic, (this.readers.get(topic) ?? new Set<string>()).add(group));
-      }
+      for (const topic of fieldList(own, 'topics').map(topicName)) this.#noteReader(api, group, topic);
     }
+  }
+
+  #noteReader(api: string, group: string, topic: string): void {
+    this.groups.set(group, api.startsWith('Share') ? 'share' : 'offsets');
+    this.readers.set(topic, (this.readers.get(topic) ?? new Set<string>()).add(group));
   }
 
   #noteWrite(fields: readonly MessageField[]): void {
