@@ -40,8 +40,8 @@ export class FixtureCluster {
   /** Advances the clock by `stepMs` and returns the resulting delta. */
   tick(stepMs: number): ClusterDelta {
     this.#world.nowMs += stepMs;
-    const due = this.#world.agenda.filter((item) => item.atMs <= this.#world.nowMs).sort((a, b) => a.atMs - b.atMs);
-    this.#world.agenda = this.#world.agenda.filter((item) => item.atMs > this.#world.nowMs);
+    const due = this.#world.timers.filter((item) => item.atMs <= this.#world.nowMs).sort((a, b) => a.atMs - b.atMs);
+    this.#world.timers = this.#world.timers.filter((item) => item.atMs > this.#world.nowMs);
     for (const item of due) item.run();
     for (let workedMs = 0; workedMs < stepMs; workedMs += workMs) this.#traffic.work(workMs);
     const delta: ClusterDelta = {

@@ -75,7 +75,7 @@ export class FixtureWorld {
   newTopics: TopicView[] = [];
   removedTopics: string[] = [];
   sequences = new Map<string, number>();
-  agenda: { atMs: number; run: () => void }[] = [];
+  timers: { atMs: number; run: () => void }[] = [];
   quorumLeader: number | null = 1;
   quorumEpoch = 4;
   metadataOffset = 1_840;
@@ -151,7 +151,7 @@ export class FixtureWorld {
   }
 
   after(delayMs: number, run: () => void): void {
-    this.agenda.push({ atMs: this.nowMs + delayMs, run });
+    this.timers.push({ atMs: this.nowMs + delayMs, run });
   }
 
   wall(): number {

@@ -27,7 +27,7 @@
      * Allows the column to be hidden when the table is too narrow. Columns are hidden from right to left. Use it for
      * values that the row's details also show.
      */
-    readonly spare?: boolean;
+    readonly hideable?: boolean;
     /** Makes the column sortable. Null values sort last. */
     readonly sortBy?: (row: Row) => number | string | null;
   };
@@ -150,7 +150,7 @@
   const fitting = $derived.by(() => {
     let kept = columns;
     while (sumOf(kept) > viewWidth) {
-      const last = kept.findLast((column) => column.spare);
+      const last = kept.findLast((column) => column.hideable);
       if (last === undefined) break;
       kept = kept.filter((column) => column !== last);
     }

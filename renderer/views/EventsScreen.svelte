@@ -197,8 +197,22 @@
             grow: true,
             text: (row) => describeJournalEvent(row.event),
           },
-          { id: 'source', label: 'Recorded by', width: 100, quiet: true, spare: true, text: (row) => row.event.source },
-          { id: 'cause', label: 'Cause', width: 128, quiet: true, spare: true, text: (row) => row.event.cause ?? '' },
+          {
+            id: 'source',
+            label: 'Recorded by',
+            width: 100,
+            quiet: true,
+            hideable: true,
+            text: (row) => row.event.source,
+          },
+          {
+            id: 'cause',
+            label: 'Cause',
+            width: 128,
+            quiet: true,
+            hideable: true,
+            text: (row) => row.event.cause ?? '',
+          },
         ] satisfies Column<Row>[]}
       >
         {#snippet empty()}

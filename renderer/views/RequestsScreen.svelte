@@ -120,7 +120,7 @@
     width: 130,
     text: (row) => row.clientId ?? unknown,
     quiet: true,
-    spare: true,
+    hideable: true,
   };
   const columns = $derived<readonly Column<RequestView>[]>([
     { id: 'time', label: 'Time', width: 116, text: (row) => formatClock(row.wallMs) },
@@ -135,7 +135,7 @@
       width: 66,
       align: 'end',
       quiet: true,
-      spare: true,
+      hideable: true,
       text: (row) => formatBytes(row.bytesIn),
     },
     {
@@ -144,7 +144,7 @@
       width: 70,
       align: 'end',
       quiet: true,
-      spare: true,
+      hideable: true,
       text: (row) => formatBytes(row.bytesOut),
     },
     {

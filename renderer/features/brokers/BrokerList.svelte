@@ -114,7 +114,7 @@
     },
     {
       id: 'memory',
-      spare: true,
+      hideable: true,
       label: 'Memory',
       width: 84,
       align: 'end',
@@ -124,7 +124,7 @@
     },
     {
       id: 'pid',
-      spare: true,
+      hideable: true,
       label: 'pid',
       width: 76,
       align: 'end',

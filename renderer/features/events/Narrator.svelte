@@ -19,7 +19,7 @@
 <div class="narrator {headline.tone}">
   <span class="mark" aria-hidden="true"></span>
   <strong aria-hidden="true">{headline.sentence}</strong>
-  <span class="visually-hidden" role="status">{headline.spoken ?? headline.sentence}</span>
+  <span class="visually-hidden" role="status">{headline.screenReaderText ?? headline.sentence}</span>
   {#if narration}
     <p aria-live="polite">{narration.sentence}</p>
     <span class="caption age" data-tip={formatTimestamp(narration.event.wallMs)}>{formatAge(ageMs)}</span>

@@ -60,7 +60,7 @@ test('reports a problem while writes are rejected or the workload is blocked', (
     sentence: 'The workload has written nothing for 3.2 s.',
     tone: 'bad',
     // The screen reader text omits the duration, which changes ten times per second.
-    spoken: 'The workload can’t write.',
+    screenReaderText: 'The workload can’t write.',
   });
 });
 

@@ -16,7 +16,7 @@ export type ClusterHeadline = {
    * Alternative text for screen readers. It is set when `sentence` contains a changing number, which a screen reader
    * would announce at every change.
    */
-  readonly spoken?: string;
+  readonly screenReaderText?: string;
 };
 
 /** Report blocked writes only after this many milliseconds. Shorter pauses are normal on a busy machine. */
@@ -58,7 +58,7 @@ export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number
   if (blockedMs >= blockedFromMs)
     return {
       ...bad(`The workload has written nothing for ${formatDuration(blockedMs)}.${who}`),
-      spoken: `The workload can’t write.${who}`,
+      screenReaderText: `The workload can’t write.${who}`,
     };
   if (lacksController(facts)) {
     return bad(`No active controller: nothing can be created, changed or elected.${who}`);
@@ -70,8 +70,12 @@ export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number
     [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
   );
   if (moves.partitions > 0) {
-    const spoken = 'All brokers are up. Partitions are moving.';
-    return { sentence: `All brokers are up. ${describeReassignmentProgress(moves)}.`, tone: 'good', spoken };
+    const screenReaderText = 'All brokers are up. Partitions are moving.';
+    return {
+      sentence: `All brokers are up. ${describeReassignmentProgress(moves)}.`,
+      tone: 'good',
+      screenReaderText,
+    };
   }
   const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
   return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };

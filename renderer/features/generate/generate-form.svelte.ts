@@ -73,10 +73,10 @@ export class GenerateForm {
     try {
       const { subjects } = await this.#bridge.request('schemas.list', {});
       const values = candidateSubjects(topic, 'value', subjects);
-      this.subjects = [values.usual, ...values.others].flatMap((each) => each?.subject ?? []);
-      const keys = candidateSubjects(topic, 'key', subjects).usual;
+      this.subjects = [values.topicSubject, ...values.others].flatMap((each) => each?.subject ?? []);
+      const keys = candidateSubjects(topic, 'key', subjects).topicSubject;
       this.#failed = { key: keys !== null, value: false };
-      if (values.usual !== null) await this.chooseSubject(values.usual.subject);
+      if (values.topicSubject !== null) await this.chooseSubject(values.topicSubject.subject);
       if (keys !== null) {
         this.#keys = await this.#writerOf(keys.subject);
         [this.keySubject, this.key, this.#failed.key] = [keys.subject, 'schema', false];

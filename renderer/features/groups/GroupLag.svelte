@@ -158,7 +158,7 @@
       label: 'Lag over time',
       width: 130,
       cell: sparklineCell,
-      spare: true,
+      hideable: true,
       tip: 'The last five minutes, one scale for all partitions; sampled each second',
     },
     { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
@@ -181,7 +181,7 @@
     },
     {
       id: 'peak',
-      spare: true,
+      hideable: true,
       label: 'Peak',
       width: 90,
       align: 'end',

@@ -77,7 +77,7 @@
           label: 'Members',
           width: 72,
           align: 'end',
-          spare: true,
+          hideable: true,
           tip: 'Members after the rebalance',
           text: (row) => formatCount(row.members),
         },

@@ -113,7 +113,7 @@
       decoders,
     };
   });
-  untrack(() => feed.recall(feedQuery));
+  untrack(() => feed.restoreFromCache(feedQuery));
   /**
    * The query as JSON, so that an equal query does not restart the read. A restart would drop live rows, end a pause
    * and repeat a search.

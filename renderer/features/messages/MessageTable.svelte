@@ -65,7 +65,7 @@
       width: 92,
       align: 'end',
       quiet: true,
-      spare: true,
+      hideable: true,
       text: (row) => formatCount(row.keyBytes + row.valueBytes),
     },
   ]);

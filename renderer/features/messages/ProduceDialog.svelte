@@ -109,7 +109,7 @@
     }),
   );
   const withoutSchema = $derived(
-    plainByDefault.filter((name) => lookup === 'unknown' || (lookup === 'done' && choices[name].usual !== null)),
+    plainByDefault.filter((name) => lookup === 'unknown' || (lookup === 'done' && choices[name].topicSubject !== null)),
   );
 
   /**
@@ -127,10 +127,10 @@
       return;
     }
     for (const part of ['key', 'value'] as const) {
-      const { usual } = choices[part];
+      const { topicSubject } = choices[part];
       const isWanted = (draft: PartDraft): boolean =>
         draft.given === null && draft.schema === null && !chosePlain[part];
-      if (usual !== null && isWanted(form[part])) await useSchema(part, usual.subject, isWanted);
+      if (topicSubject !== null && isWanted(form[part])) await useSchema(part, topicSubject.subject, isWanted);
     }
     lookup = 'done';
   }
@@ -158,7 +158,7 @@
   /** Switches to a saved schema that the user chose, replacing any registry schema. */
   async function selectSavedSchema(part: 'key' | 'value', saved: SavedSchema): Promise<void> {
     try {
-      form[part].schema = await SchemaWriter.loadOwn(saved);
+      form[part].schema = await SchemaWriter.loadSaved(saved);
       form[part].message = saved.message;
       schemaProblem = null;
     } catch (error) {

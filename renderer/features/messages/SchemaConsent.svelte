@@ -45,7 +45,7 @@
     isChecking = list.loading && unframedParts.length > 0;
   });
   const hasSubject = (part: RecordPart): boolean =>
-    candidateSubjects(topic, part, list.value?.subjects ?? []).usual !== null;
+    candidateSubjects(topic, part, list.value?.subjects ?? []).topicSubject !== null;
   const parts = $derived(list.refusal === null ? unframedParts.filter(hasSubject) : unframedParts);
   const warning = $derived.by(() => {
     const cause = list.refusal === null ? `${topic} has a schema` : `${topic} may have a schema`;

@@ -98,7 +98,7 @@ export class MessageFeed {
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
-  recall(question: FeedQuery): void {
+  restoreFromCache(question: FeedQuery): void {
     const begin = isCacheable(question)
       ? this.#responses.last('messages.positions', buildPositionsRequest(question))
       : null;
@@ -124,7 +124,7 @@ export class MessageFeed {
       this.loading = true;
       return this.#readNewest(number, question, question.from, known);
     }
-    this.recall(question);
+    this.restoreFromCache(question);
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;

@@ -149,7 +149,7 @@
     { id: 'offsets', label: 'Offsets', width: 124, cell: offsetsCell },
     { id: 'count', label: 'Records', width: 64, align: 'end', text: (row) => formatCount(row.recordCount) },
     { id: 'bytes', label: 'Bytes', width: 64, align: 'end', text: (row) => formatCount(row.bytes) },
-    { id: 'codec', label: 'Codec', width: 62, text: (row) => row.compression, quiet: true, spare: true },
+    { id: 'codec', label: 'Codec', width: 62, text: (row) => row.compression, quiet: true, hideable: true },
     { id: 'epoch', label: 'Epoch', width: 58, align: 'end', text: (row) => `${row.leaderEpoch}` },
     { id: 'time', label: 'Max timestamp', width: 118, text: (row) => formatTimestamp(row.maxTimestamp), quiet: true },
     {
@@ -158,7 +158,7 @@
       width: 76,
       align: 'end',
       quiet: true,
-      spare: true,
+      hideable: true,
       text: (row) => formatCount(row.position),
     },
     {
@@ -167,7 +167,7 @@
       width: 140,
       grow: true,
       quiet: true,
-      spare: true,
+      hideable: true,
       text: (row) =>
         row.producerId < 0 ? '—' : `${row.producerId}/${row.producerEpoch} seq ${formatCount(row.baseSequence)}`,
       tip: 'Producer id / epoch and the first sequence',

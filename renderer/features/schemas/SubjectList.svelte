@@ -105,7 +105,7 @@
       id: 'registered',
       label: 'Registered',
       width: 160,
-      spare: true,
+      hideable: true,
       text: ({ latest }) => (latest?.registeredMs ? formatDateTimeSeconds(latest.registeredMs) : unknown),
       sortBy: ({ latest }) => latest?.registeredMs ?? null,
     },

@@ -56,7 +56,7 @@
       label: 'Without override',
       width: 190,
       grow: true,
-      spare: true,
+      hideable: true,
       quiet: true,
       mono: true,
       text: (row) => findInheritedConfig(row)?.value ?? '—',

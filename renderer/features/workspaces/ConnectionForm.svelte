@@ -87,7 +87,7 @@
     if (!/[\r\n={]|: /.test(pasted)) return;
     const field = event.currentTarget;
     event.preventDefault();
-    if (await draft.takeText(text)) return;
+    if (await draft.importText(text)) return;
     const { selectionStart, selectionEnd } = field;
     field.setRangeText(pasted.replaceAll(/[\r\n]+/g, ', '), selectionStart ?? 0, selectionEnd ?? 0, 'end');
     draft.bootstrap = field.value;
@@ -98,7 +98,7 @@
     const text = event.dataTransfer?.getData('text') ?? '';
     if (files.length === 0 && text === '') return;
     event.preventDefault();
-    void (files.length > 0 ? draft.takeFiles(files) : draft.takeText(text));
+    void (files.length > 0 ? draft.importFiles(files) : draft.importText(text));
   }
 
   async function save(): Promise<void> {
@@ -238,7 +238,7 @@
         type="file"
         multiple
         hidden
-        onchange={(event) => void draft.takeFiles([...(event.currentTarget.files ?? [])])}
+        onchange={(event) => void draft.importFiles([...(event.currentTarget.files ?? [])])}
       />
       <Button tip="Properties, YAML, JSON or .env, with the key stores that it names" onclick={() => picker?.click()}
         >From a file…</Button

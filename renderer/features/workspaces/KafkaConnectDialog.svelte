@@ -82,7 +82,7 @@
           class="mono"
           type="text"
           bind:value={service.url}
-          onchange={() => service.takeAddress(service.url)}
+          onchange={() => service.setAddress(service.url)}
           placeholder="http://localhost:8083"
           spellcheck="false"
           autocomplete="off"

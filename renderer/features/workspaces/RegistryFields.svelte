@@ -26,7 +26,7 @@
     const pasted = event.clipboardData?.getData('text').trim() ?? '';
     if (!/[\r\n=]/.test(pasted)) return;
     event.preventDefault();
-    if (!(await draft.takeText(pasted))) registry.takeAddress(pasted.replaceAll(/\s+/g, ','));
+    if (!(await draft.importText(pasted))) registry.setAddress(pasted.replaceAll(/\s+/g, ','));
   }
 </script>
 
@@ -65,7 +65,7 @@
         type="text"
         bind:value={registry.url}
         onpaste={(event) => void paste(event)}
-        onchange={() => registry.takeAddress(registry.url)}
+        onchange={() => registry.setAddress(registry.url)}
         placeholder="https://registry.example.com"
         spellcheck="false"
         autocomplete="off"

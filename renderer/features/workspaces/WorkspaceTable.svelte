@@ -56,7 +56,7 @@
     },
     {
       id: 'memory',
-      spare: true,
+      hideable: true,
       label: 'Memory',
       width: 84,
       align: 'end',
@@ -66,7 +66,7 @@
     },
     {
       id: 'port',
-      spare: true,
+      hideable: true,
       label: 'Port',
       width: 64,
       align: 'end',

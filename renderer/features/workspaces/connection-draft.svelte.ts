@@ -183,7 +183,7 @@ export class ConnectionDraft {
   }
 
   /** Fills in the form from a client configuration. Returns false if the text is not one. */
-  takeText(text: string): Promise<boolean> {
+  importText(text: string): Promise<boolean> {
     return this.#import({ text, files: new Map() });
   }
 
@@ -198,7 +198,7 @@ export class ConnectionDraft {
   }
 
   /** Fills in the form from a client configuration file and the key stores and certificates chosen along with it. */
-  async takeFiles(files: readonly File[]): Promise<void> {
+  async importFiles(files: readonly File[]): Promise<void> {
     const read = new Map<string, Uint8Array>();
     for (const file of files) {
       read.set(file.name, new Uint8Array(await file.slice(0, fileBytesMax).arrayBuffer()));

@@ -110,7 +110,7 @@ export class RegistryDraft {
   }
 
   /** Sets the address, moving any credentials embedded in the URL to the user and password fields. */
-  takeAddress(text: string): void {
+  setAddress(text: string): void {
     const { url, user, password } = splitUrlCredentials(text);
     this.url = url;
     if (user !== '') Object.assign(this, { login: 'basic', user, password });

@@ -24,7 +24,7 @@
   const schemaPrefix = 'schema:';
   const ownPrefix = 'own:';
   const another = 'another';
-  const offered = $derived([...(subjects.usual === null ? [] : [subjects.usual]), ...subjects.others]);
+  const offered = $derived([...(subjects.topicSubject === null ? [] : [subjects.topicSubject]), ...subjects.others]);
   /** The selected schema. It may be missing from `offered` when an existing message is produced again. */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(

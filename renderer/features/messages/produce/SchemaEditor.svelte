@@ -20,7 +20,7 @@
   let failure = $state<string | null>(null);
 
   function check(text: string): readonly EditorTextProblem[] {
-    const problem = text.trim() === '' ? null : schema.problemIn(text, part.message);
+    const problem = text.trim() === '' ? null : schema.validate(text, part.message);
     return problem === null ? [] : [problem];
   }
 
@@ -65,7 +65,7 @@
       type={form}
       {label}
       height={Math.max(height, 320)}
-      problemIn={(text) => schema.problemIn(text, part.message)}
+      validate={(text) => schema.validate(text, part.message)}
     />
   {/key}
 {:else if !part.isNull}

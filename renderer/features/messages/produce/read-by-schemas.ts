@@ -59,7 +59,7 @@ async function readPart(
   const id = schemaIdOf(part.given.bytes);
   // Try the user's saved schema first, both with and without a schema id prefix. A plain payload can start with bytes
   // that look like such a prefix.
-  for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
+  for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadSaved(own, one))) {
     const writer = await loadWriterOrNull(load);
     const read = writer === null ? part : decodePartWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };

@@ -116,7 +116,7 @@ test('decodes a Protobuf payload without message indexes, as kafkajs writes it, 
 
 test('a saved schema adds no schema id to a message, but keeps an existing one', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
-  const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadOwn(saved), message: 's.B' };
+  const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadSaved(saved), message: 's.B' };
   expect(hexOf(encodePartDraft(typed))).toBe('0a0178');
 
   const again = async (value: string): Promise<RecordDraft> => {
@@ -136,14 +136,14 @@ test('a saved schema adds no schema id to a message, but keeps an existing one',
 
 test('locates validation errors in the text', async () => {
   const schema = await SchemaWriter.load(avro);
-  expect(schema.problemIn('{"b": "x", "a": "y"}', null)).toEqual({
+  expect(schema.validate('{"b": "x", "a": "y"}', null)).toEqual({
     from: 16,
     to: 19,
     message: 'a: a whole number is needed, not "y"',
     path: ['a'],
   });
-  expect(schema.problemIn('{"a":\n  x}', null)).toMatchObject({ from: 8, message: expect.stringContaining('line 2') });
-  expect(schema.problemIn(schema.example(null), null)).toBeNull();
+  expect(schema.validate('{"a":\n  x}', null)).toMatchObject({ from: 8, message: expect.stringContaining('line 2') });
+  expect(schema.validate(schema.example(null), null)).toBeNull();
 });
 
 test('lists the fields of the selected Protobuf message', async () => {

@@ -69,7 +69,7 @@ export class SchemaWriter {
   }
 
   /** Loads a saved schema. Messages are encoded without a schema id prefix unless `id` is given. */
-  static loadOwn({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaWriter> {
+  static loadSaved({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaWriter> {
     const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
     return SchemaWriter.load({ id, kind: kinds[kind], text, subject: name, version: 0, isMainFirst: false, message });
   }
@@ -113,7 +113,7 @@ export class SchemaWriter {
   }
 
   /** Returns the validation error and its range in the text, or null if the JSON can be encoded. */
-  problemIn(json: string, message: string | null): EditorTextProblem | null {
+  validate(json: string, message: string | null): EditorTextProblem | null {
     try {
       this.payloadOf(json, message);
       return null;

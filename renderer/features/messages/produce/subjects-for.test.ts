@@ -6,8 +6,8 @@ const subjects = ['orders-key', 'orders-value', 'returns-value', 'shop.Order', '
   (subject): SubjectView => ({ subject, latest: null }),
 );
 const names = (topic: string, part: 'key' | 'value') => {
-  const { usual, others } = candidateSubjects(topic, part, subjects);
-  return [usual?.subject ?? null, ...others.map(({ subject }) => subject)];
+  const { topicSubject, others } = candidateSubjects(topic, part, subjects);
+  return [topicSubject?.subject ?? null, ...others.map(({ subject }) => subject)];
 };
 
 test('candidateSubjects offers the topic’s own subject first, then subjects named after record types', () => {

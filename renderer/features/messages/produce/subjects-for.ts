@@ -5,7 +5,7 @@ import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts
 
 export type SubjectChoices = {
   /** The `<topic>-key` or `<topic>-value` subject, which most serializers use. */
-  readonly usual: SubjectView | null;
+  readonly topicSubject: SubjectView | null;
   /** Subjects named after a record type, with or without a topic prefix. */
   readonly others: readonly SubjectView[];
 };
@@ -19,7 +19,7 @@ export function candidateSubjects(
   const others = subjects.filter(({ subject }) => !ofTopics.test(subject));
   const isOwn = ({ subject }: SubjectView): boolean => subject.startsWith(`${topic}-`);
   return {
-    usual: subjects.find(({ subject }) => subject === `${topic}-${part}`) ?? null,
+    topicSubject: subjects.find(({ subject }) => subject === `${topic}-${part}`) ?? null,
     others: [...others.filter(isOwn), ...others.filter((each) => !isOwn(each))],
   };
 }

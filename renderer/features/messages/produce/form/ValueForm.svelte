@@ -18,9 +18,9 @@
     label: string;
     height: number;
     /** Returns the path of the validation error, or null if the text is valid. */
-    problemIn: (text: string) => { readonly path: ValuePath } | null;
+    validate: (text: string) => { readonly path: ValuePath } | null;
   };
-  let { text = $bindable(), type, label, height, problemIn }: Props = $props();
+  let { text = $bindable(), type, label, height, validate }: Props = $props();
 
   /**
    * The form's value while one of its JSON fields is invalid. `text` cannot be parsed then, so the form renders this
@@ -36,7 +36,7 @@
       return { why: errorMessage(error) };
     }
   });
-  const problem = $derived(text.trim() === '' ? null : (problemIn(text)?.path ?? null));
+  const problem = $derived(text.trim() === '' ? null : (validate(text)?.path ?? null));
 
   function write(value: Json): void {
     const next = indentJson(printJson(value));
@@ -57,7 +57,7 @@
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = initialFormValue(type);
-    if (problemIn(printJson(blank)) === null) write(blank);
+    if (validate(printJson(blank)) === null) write(blank);
   });
 </script>
 
