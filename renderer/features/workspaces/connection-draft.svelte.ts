@@ -1,7 +1,6 @@
 // The state of the connection form: its field values, the resulting settings and secrets, and whether they are
 // complete.
 
-import { encodeBase64 } from '../../../main/core/bytes.ts';
 import {
   usesTls,
   disablesTls,
