@@ -72,22 +72,19 @@ process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
-const {
-  runtime,
-  apply,
-  setNeighbours: setNeighbours,
-  dropMessage,
-  losePower,
-} = createFaultyRuntime(nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }), {
-  neighbours: config.neighbours ?? [],
-  isFromBroker,
-  block: blockProcess,
-  messages: {
-    senderOf: senderFromClientId,
-    onCaught: (message) => channel.send(buildHeldMessageReport(message)),
-    onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
+const { runtime, apply, setPeerPorts, dropMessage, losePower } = createFaultyRuntime(
+  nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
+  {
+    neighbours: config.neighbours ?? [],
+    isFromBroker,
+    block: blockProcess,
+    messages: {
+      senderOf: senderFromClientId,
+      onIntercepted: (message) => channel.send(buildHeldMessageReport(message)),
+      onSenderClosed: (faultId) => channel.send({ type: 'message-given-up', faultId }),
+    },
   },
-});
+);
 const errorFaults = new ErrorFaultRegistry(runtime.clock, (faultId, failedRequests) =>
   channel.send({ type: 'requests-failed', faultId, failedRequests }),
 );
@@ -130,7 +127,7 @@ channel.onCommand((command) => {
     applyFaults(command.faults);
     channel.send({ type: 'faultsApplied', number: command.number });
   }
-  if (command.type === 'neighbours') setNeighbours(command.neighbours);
+  if (command.type === 'neighbours') setPeerPorts(command.neighbours);
   if (command.type === 'drop-message') dropMessage(command.faultId);
   if (command.type === 'watch-requests') running?.watchRequests(command.forMs, command.brokers);
   if (command.type === 'check-retention') running?.checkRetention(command.topic);

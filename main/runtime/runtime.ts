@@ -111,7 +111,7 @@ export type Disk = {
   /** Makes the creations, renames and removals in a directory survive a power loss. */
   syncDirectory(path: string): void;
   /** Like `syncDirectory`, but without blocking the process. */
-  settleDirectory(path: string): Promise<void>;
+  syncDirectoryAsync(path: string): Promise<void>;
   readFile(path: string): Uint8Array;
   /** Replaces a file atomically: writes a temporary file, syncs it, renames it over `path` and syncs the directory. */
   writeFileAtomic(path: string, bytes: Uint8Array): void;
@@ -139,7 +139,7 @@ export type ConnectionReceivers = {
    * Called after `onData`. The receiver may return its own buffer for the next read, which saves a copy, or null to
    * use the default buffer.
    */
-  roomForNext?(): Buffer | null;
+  nextReadBuffer?(): Buffer | null;
   onClose(reason: Error | null): void;
   onDrain(): void;
 };

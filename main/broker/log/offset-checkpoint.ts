@@ -114,7 +114,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
     }
     if (!isWanted()) return;
     disk.rename(temporary, this.#path);
-    await disk.settleDirectory(directory);
+    await disk.syncDirectoryAsync(directory);
   }
 
   /**

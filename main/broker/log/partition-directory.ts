@@ -267,8 +267,8 @@ export class PartitionDirectory implements DeferredWriter {
     this.#writeDeferredEpochs();
     await Promise.all(metadataFileNames.map((name) => this.#syncFile(name)));
     const names = this.#unsyncedNames;
-    const settled = names === null ? [] : [this.#disk.settleDirectory(this.path)];
-    if (this.#isParentUnsynced) settled.push(this.#disk.settleDirectory(this.#parent));
+    const settled = names === null ? [] : [this.#disk.syncDirectoryAsync(this.path)];
+    if (this.#isParentUnsynced) settled.push(this.#disk.syncDirectoryAsync(this.#parent));
     await Promise.all(settled);
     if (this.#unsyncedNames === names) this.#unsyncedNames = null;
     this.#isParentUnsynced = false;

@@ -192,7 +192,7 @@ export class DrillHost {
       seed: seed ?? random.below(seedsMax),
       ...runOptions,
       ...(own === null
-        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#createdTopics.add(id) }
+        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicCreated: (id) => this.#createdTopics.add(id) }
         : {}),
       onProgress: (update) => {
         const shown =
@@ -215,7 +215,7 @@ export class DrillHost {
 
   #earlierRuns(): EarlierRunLookup {
     return {
-      isMade: (topicId) => this.#createdTopics.has(topicId),
+      wasCreatedByDrill: (topicId) => this.#createdTopics.has(topicId),
       hadTopic: (name) => this.#runStore.hadTopic(name),
       notePresent: (topicIds) => this.#createdTopics.keepOnly(topicIds),
     };

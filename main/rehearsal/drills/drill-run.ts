@@ -56,7 +56,7 @@ export type DrillRunOptions = {
    */
   readonly skipsSettlingOnAbort?: boolean;
   /** Called with the id of each created topic. */
-  readonly onTopicMade?: (topicId: string) => void;
+  readonly onTopicCreated?: (topicId: string) => void;
 };
 
 const sampleMs = 100;
@@ -149,7 +149,7 @@ export class DrillRun {
       const ids = await createDrillTopics(
         plan,
         { world, client: this.#client, resolve: (role) => this.#steps.resolve(role) },
-        (topicId) => this.#options.onTopicMade?.(topicId),
+        (topicId) => this.#options.onTopicCreated?.(topicId),
       );
       if (
         !(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), topicReadyTimeoutMs))
@@ -249,7 +249,7 @@ export class DrillRun {
         performRepair(repair, place, {
           control: world.control,
           clients: this.#clients,
-          isThere: (id) => world.view().brokers.some((each) => each.id === id && each.pid !== null),
+          hasProcess: (id) => world.view().brokers.some((each) => each.id === id && each.pid !== null),
         }),
     });
   }

@@ -14,7 +14,7 @@ import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-a
 /** The information about earlier drill runs on the current cluster that is needed to clean up after them. */
 export type EarlierRunLookup = {
   /** Whether a drill created the topic with this id. */
-  isMade(topicId: string): boolean;
+  wasCreatedByDrill(topicId: string): boolean;
   /** Whether a saved run had a topic with this name. */
   hadTopic(name: string): boolean;
   /** Reports the topics that currently exist, so that the ids of deleted ones can be forgotten. */
@@ -63,7 +63,7 @@ export async function removeEarlierRunResources(
   earlier.notePresent(new Set(topics.map(({ topicId }) => topicId)));
   const isDrillTopic = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
-    if (earlier.isMade(topicId)) return true;
+    if (earlier.wasCreatedByDrill(topicId)) return true;
     // Highwater 0.1.0 did not save the ids of the topics that it created. Recognize its topics by their name and their
     // records instead.
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));

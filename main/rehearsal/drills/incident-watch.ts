@@ -86,7 +86,7 @@ export class IncidentWatch {
       return isRepairing();
     });
     if (areClientsHealthy(this.report(null)) || isRepairing()) return;
-    if ((await clock.meanwhile(isCauseRemoved())) && (await this.#untilWorking(clock))) this.#fixedMs = repairedMs;
+    if ((await clock.pollWhile(isCauseRemoved())) && (await this.#untilWorking(clock))) this.#fixedMs = repairedMs;
   }
 
   /**
@@ -107,7 +107,7 @@ export class IncidentWatch {
       }
       const waitedMs = clock.nowMs - progressMs;
       if (this.#severity > 0) return waitedMs >= progressTimeoutMs;
-      if (this.#symptoms.feltSince(sinceMs) === null) return waitedMs >= symptomTimeoutMs;
+      if (this.#symptoms.firstSymptomAt(sinceMs) === null) return waitedMs >= symptomTimeoutMs;
       return this.#symptoms.isSteady && !isRepairing();
     }, closingMsMax);
   }
@@ -149,8 +149,8 @@ export class IncidentWatch {
       why,
       cure: incidentRemedies[cause],
       brokeAtMs: sinceStart(this.#faultAtMs),
-      feltAtMs: sinceStart(this.#symptoms.feltSince(sinceMs)),
-      wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs) ?? this.#fixedMs),
+      feltAtMs: sinceStart(this.#symptoms.firstSymptomAt(sinceMs)),
+      wellAtMs: sinceStart(this.#symptoms.recoveredAt(sinceMs) ?? this.#fixedMs),
       signals: signals.map(({ sees, screen, metric, command }, index) => {
         return { atMs: sinceStart(this.#seenMs[index] ?? null), sees, screen, metric, command };
       }),

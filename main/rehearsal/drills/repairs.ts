@@ -10,13 +10,13 @@ import type { DrillClients } from './drill-clients.ts';
 export type RepairContext = {
   readonly control: ClusterControl;
   readonly clients: DrillClients;
-  isThere(brokerId: number): boolean;
+  hasProcess(brokerId: number): boolean;
 };
 
 export async function performRepair(
   repair: RepairKind,
   target: string,
-  { control, clients, isThere }: RepairContext,
+  { control, clients, hasProcess: isThere }: RepairContext,
 ): Promise<void> {
   const brokerId = Number(target);
   switch (repair) {

@@ -12,7 +12,7 @@ test('calls the poll callback while waiting, and stops waiting when it throws', 
   await world.settle(clock.pause(100));
   expect(pollCount).toBe(5);
   const work = new Promise<void>(() => undefined);
-  await expect(world.settle(clock.meanwhile(work))).rejects.toThrow('the run was stopped');
+  await expect(world.settle(clock.pollWhile(work))).rejects.toThrow('the run was stopped');
 });
 
 test('until() returns true when the condition is met and false on timeout', async () => {

@@ -39,7 +39,7 @@ export class RunClock {
     }
   }
 
-  async meanwhile<T>(work: Promise<T>): Promise<T> {
+  async pollWhile<T>(work: Promise<T>): Promise<T> {
     let isDone = false;
     const settled = work.finally(() => {
       isDone = true;

@@ -25,21 +25,21 @@ export const telemetryDelayMs = 300;
 export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
-  await clock.meanwhile(world.own.restore(client));
-  await clock.meanwhile(clients.recover());
-  await clock.meanwhile(clients.closeProducers());
-  await clock.meanwhile(clients.stopRegistrars());
+  await clock.pollWhile(world.own.restore(client));
+  await clock.pollWhile(clients.recover());
+  await clock.pollWhile(clients.closeProducers());
+  await clock.pollWhile(clients.stopRegistrars());
   await waitForGroupsToCatchUp(options);
-  await clock.meanwhile(clients.stopGroups());
+  await clock.pollWhile(clients.stopGroups());
   await untilCopied(options);
-  await clock.meanwhile(clients.stopCopiers());
-  await clock.meanwhile(drainPrograms(clients));
+  await clock.pollWhile(clients.stopCopiers());
+  await clock.pollWhile(drainPrograms(clients));
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
-  const logs = await clock.meanwhile(readFinalLogs(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
+  const logs = await clock.pollWhile(readFinalLogs(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
   for (const copier of clients.copiers.values()) {
-    await clock.meanwhile(copier.countCopies(client, world.runtime.clock, logs));
+    await clock.pollWhile(copier.countCopies(client, world.runtime.clock, logs));
   }
-  await clock.meanwhile(readSchemas(options));
+  await clock.pollWhile(readSchemas(options));
   return logs;
 }
 

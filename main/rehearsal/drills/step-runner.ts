@@ -59,7 +59,7 @@ export class StepRunner {
         await clock.pause(action.forMs);
         return { detail: '', brokerId: null };
       case 'measure':
-        return { detail: await clock.meanwhile(action.run()), brokerId: null };
+        return { detail: await clock.pollWhile(action.run()), brokerId: null };
       case 'rollingRestart':
         return this.#rollingRestart(action.between);
       default: {
@@ -72,7 +72,7 @@ export class StepRunner {
           return brokerId;
         };
         if (kind === 'fault' || kind === 'repair') this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
-        return clock.meanwhile(performAction(action, { world, client, clients, resolve }));
+        return clock.pollWhile(performAction(action, { world, client, clients, resolve }));
       }
     }
   }
@@ -82,8 +82,8 @@ export class StepRunner {
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
       this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
-      await clock.meanwhile(world.control.stop(brokerId));
-      await clock.meanwhile(world.control.start(brokerId));
+      await clock.pollWhile(world.control.stop(brokerId));
+      await clock.pollWhile(world.control.start(brokerId));
       if (between !== null) await this.#wait(between);
     }
     return { detail: `brokers ${ids.join(', ')}`, brokerId: null };

@@ -12,17 +12,17 @@ const quiet = '.'.repeat(30);
 
 test('reports the time from the start of the first symptom to the end of the last', () => {
   const symptoms = trackSamples(`..........!!!!!!!...!!!!!!!!!!${quiet}`);
-  expect(symptoms.feltSince(500)).toBe(1000);
-  expect(symptoms.wellAgain(500)).toBe(2900);
+  expect(symptoms.firstSymptomAt(500)).toBe(1000);
+  expect(symptoms.recoveredAt(500)).toBe(2900);
 });
 
 test('ignores brief stalls', () => {
   const symptoms = trackSamples(`.....!!....!${quiet}`);
-  expect(symptoms.feltSince(0)).toBeNull();
-  expect(symptoms.wellAgain(0)).toBeNull();
+  expect(symptoms.firstSymptomAt(0)).toBeNull();
+  expect(symptoms.recoveredAt(0)).toBeNull();
 });
 
 test('does not count one healthy second as a recovery', () => {
-  expect(trackSamples('!!!!!!!!!!..........').wellAgain(0)).toBeNull();
+  expect(trackSamples('!!!!!!!!!!..........').recoveredAt(0)).toBeNull();
   expect(trackSamples('!!!!!!!!!!').isSteady).toBe(false);
 });

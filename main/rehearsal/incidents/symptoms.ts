@@ -24,12 +24,12 @@ export class SymptomTracker {
    * Returns the time at which the clients were first affected, or null if they were not. Symptoms that ended before
    * `sinceMs` are ignored.
    */
-  feltSince(sinceMs: number): number | null {
+  firstSymptomAt(sinceMs: number): number | null {
     return this.#symptomsSince(sinceMs)[0]?.fromMs ?? null;
   }
 
   /** Returns the end of the last symptom, or null if the clients were never affected or have not recovered. */
-  wellAgain(sinceMs: number): number | null {
+  recoveredAt(sinceMs: number): number | null {
     const last = this.#symptomsSince(sinceMs).at(-1);
     return last === undefined || !this.isSteady ? null : last.toMs;
   }

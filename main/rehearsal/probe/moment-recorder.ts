@@ -173,7 +173,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
         topics,
         acknowledgements: [],
         refusals: [],
-        strays: [],
+        notLeaderErrors: [],
       }),
       gaps: gapsOf(plan, samples),
       lostRecords: [],

@@ -57,7 +57,7 @@ export class FaultyConnection implements Connection {
       onData: (chunk) => this.#onData(chunk, receivers),
       // While incoming data is delayed, do not let the socket read into the receiver's buffer. The receiver may copy
       // delayed data into the same buffer, and the socket's read would overwrite it.
-      roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
+      nextReadBuffer: () => (this.#in?.isOpen === false ? null : (receivers.nextReadBuffer?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {
         if (this.#isDestroyed || (this.#out !== null && this.#out.heldBytes >= outHeldBytesMax)) return;

@@ -48,9 +48,9 @@ export class FaultyDisk implements Disk {
       check: (operation, path) => this.#check(operation, path),
       room: (path, bytes) => this.#reserveSpace(path, bytes),
       syncDelay: () => this.#syncDelay(),
-      beginNames: () => this.#directoryChanges.mark,
-      finishNames: (mark) => this.#directoryChanges.settle(mark),
-      noteKept: (bytes) => this.#files.noteKept(bytes),
+      directoryChangeMark: () => this.#directoryChanges.mark,
+      markDirectoryChangesDurable: (mark) => this.#directoryChanges.settle(mark),
+      addSavedBytes: (bytes) => this.#files.addSavedBytes(bytes),
     };
   }
 
@@ -102,7 +102,7 @@ export class FaultyDisk implements Disk {
     this.#files.add(path, unsynced);
     if (isNew) {
       this.#directoryChanges.add({ kind: 'made-file', path });
-      this.#newDirectory.fileMade(path);
+      this.#newDirectory.fileCreated(path);
     }
     return new FaultyFile(file, unsynced, this.#host);
   }
@@ -186,11 +186,11 @@ export class FaultyDisk implements Disk {
     this.#directoryChanges.settle(mark);
   }
 
-  async settleDirectory(path: string): Promise<void> {
+  async syncDirectoryAsync(path: string): Promise<void> {
     this.#check('sync', path);
     const mark = this.#directoryChanges.mark;
     await this.#syncDelay().wait();
-    await this.#base.settleDirectory(path);
+    await this.#base.syncDirectoryAsync(path);
     this.#directoryChanges.settle(mark);
   }
 

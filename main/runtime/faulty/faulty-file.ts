@@ -11,13 +11,13 @@ export type FaultyFileDependencies = {
   /** Reserves space for up to `bytes` more bytes and returns how many fit. */
   room(path: string, bytes: number): number;
   syncDelay(): { block(): void; wait(): Promise<void> | null };
-  beginNames(): number;
-  finishNames(mark: number): void;
+  directoryChangeMark(): number;
+  markDirectoryChangesDurable(mark: number): void;
   /**
    * Reports that this file has saved `bytes` more bytes of overwritten or truncated data for a rollback. The disk
    * limits the total.
    */
-  noteKept(bytes: number): void;
+  addSavedBytes(bytes: number): void;
 };
 
 export class FaultyFile implements File {
@@ -72,7 +72,7 @@ export class FaultyFile implements File {
       // a hole.
       const keptBefore = unsynced.keptBytes;
       unsynced.beforeTruncate(length, this.#read);
-      this.#host.noteKept(unsynced.keptBytes - keptBefore);
+      this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);
     }
     this.#base.truncate(length);
   }
@@ -113,7 +113,7 @@ export class FaultyFile implements File {
     const fitting = growth === 0 ? length : length - growth + this.#host.room(this.path, growth);
     const keptBefore = unsynced.keptBytes;
     unsynced.beforeWrite(position, position + fitting, this.#read);
-    if (unsynced.keptBytes > keptBefore) this.#host.noteKept(unsynced.keptBytes - keptBefore);
+    if (unsynced.keptBytes > keptBefore) this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);
     return fitting;
   }
 
@@ -130,10 +130,10 @@ export class FaultyFile implements File {
 
   #beginSync(): () => void {
     const mark = this.#unsynced?.beginSync();
-    const names = this.#host.beginNames();
+    const names = this.#host.directoryChangeMark();
     return () => {
       if (mark !== undefined) this.#unsynced?.finishSync(mark);
-      this.#host.finishNames(names);
+      this.#host.markDirectoryChangesDurable(names);
     };
   }
 }

@@ -55,7 +55,11 @@ beforeEach(async () => {
 
 function faultyNetworkOn(linkClock: Clock): FaultyNetwork {
   const neighbours = [{ brokerId: peerId, ports: [listener.port] }];
-  const gate = new MessageInterceptor({ senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined });
+  const gate = new MessageInterceptor({
+    senderOf: () => null,
+    onIntercepted: () => undefined,
+    onSenderClosed: () => undefined,
+  });
   const random = nodeRandom();
   return new FaultyNetwork({ base: nodeNetwork(), clock: linkClock, random, neighbours, isFromBroker, gate });
 }
@@ -112,7 +116,7 @@ describe('a cut link', () => {
         if (chunk.buffer !== received.buffer) chunk.copy(received, total);
         total += chunk.length;
       },
-      roomForNext: () => (total < received.length ? received.subarray(total) : null),
+      nextReadBuffer: () => (total < received.length ? received.subarray(total) : null),
       onClose: () => undefined,
       onDrain: () => undefined,
     });

@@ -34,13 +34,13 @@ export class FaultyNetwork implements Network {
   constructor(options: FaultyNetworkOptions) {
     this.#options = options;
     this.#clients = this.#newLink();
-    this.setNeighbours(options.neighbours);
+    this.setPeerPorts(options.neighbours);
   }
 
   /**
    * Replaces the port-to-peer mapping. Known brokers keep the state of their links, even if their ports have changed.
    */
-  setNeighbours(neighbours: PeerBrokerPorts): void {
+  setPeerPorts(neighbours: PeerBrokerPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
       const duplexLink = this.#peers.get(brokerId) ?? this.#newLink();

@@ -20,7 +20,7 @@ export type FaultyRuntime = {
   /** Replaces the set of active faults. */
   apply(faults: BrokerFaults): void;
   /** Replaces the ports of the other brokers. */
-  setNeighbours(neighbours: PeerBrokerPorts): void;
+  setPeerPorts(neighbours: PeerBrokerPorts): void;
   /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;
   /**
@@ -53,7 +53,7 @@ export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions
       network.apply(faults.links);
       gate.apply(faults.holds);
     },
-    setNeighbours: (others) => network.setNeighbours(others),
+    setPeerPorts: (others) => network.setPeerPorts(others),
     dropMessage: (holdId) => gate.drop(holdId),
     losePower: ({ torn }) => disk.losePower(torn ? random : null),
   };

@@ -27,8 +27,8 @@ beforeEach(async () => {
   dialled = [];
   gate = new MessageInterceptor({
     senderOf: (clientId) => (clientId === 'app' ? null : clientId?.startsWith('broker-') ? 2 : 'clients'),
-    onCaught: (message) => caught.push({ ...message, frame: Buffer.from(message.frame) }),
-    onGivenUp: (holdId) => givenUp.push(holdId),
+    onIntercepted: (message) => caught.push({ ...message, frame: Buffer.from(message.frame) }),
+    onSenderClosed: (holdId) => givenUp.push(holdId),
   });
   listener = await nodeNetwork().listen({ host, port: 0 }, (connection) =>
     serve(new InterceptingConnection(connection, gate)),

@@ -58,7 +58,7 @@ export class InterceptingConnection implements Connection {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
-      roomForNext: () => receivers.roomForNext?.() ?? null,
+      nextReadBuffer: () => receivers.nextReadBuffer?.() ?? null,
       onClose: (reason) => this.#onClose(reason, receivers),
       onDrain: () => {
         if (this.#heldResponse === null) receivers.onDrain();

@@ -23,9 +23,9 @@ export type MessageInterceptorOptions = {
    * fault intercepts their requests only if it names their client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
-  readonly onCaught: (message: InterceptedMessage) => void;
+  readonly onIntercepted: (message: InterceptedMessage) => void;
   /** Called when the peer closes the connection of a held message. */
-  readonly onGivenUp: (holdId: string) => void;
+  readonly onSenderClosed: (holdId: string) => void;
 };
 
 /** Releases or drops a message that a connection is holding. */
@@ -87,12 +87,12 @@ export class MessageInterceptor {
     this.#holders.set(holdId, holder);
     this.#change(this.#holdFaults);
     const from = this.#options.senderOf(request.clientId) ?? 'clients';
-    this.#options.onCaught({ holdId, from, request, message, frame, frameBytes });
+    this.#options.onIntercepted({ holdId, from, request, message, frame, frameBytes });
     return holdId;
   }
 
   notifySenderClosed(holdId: string): void {
-    this.#options.onGivenUp(holdId);
+    this.#options.onSenderClosed(holdId);
   }
 
   #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerMessageHold | null {

@@ -10,7 +10,7 @@ export class NewDirectoryCache {
     this.#names.clear();
   }
 
-  fileMade(path: string): void {
+  fileCreated(path: string): void {
     const name = this.#nameOf(path);
     if (name !== null) this.#names.add(name);
   }

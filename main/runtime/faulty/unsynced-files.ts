@@ -64,7 +64,7 @@ export class UnsyncedFileTracker {
    * recounted, because syncs may have freed some data. If more than half of the limit is still in use, all files are
    * treated as synced.
    */
-  noteKept(addedBytes: number): void {
+  addSavedBytes(addedBytes: number): void {
     this.#keptBytes += addedBytes;
     if (this.#keptBytes <= keptBytesMax) return;
     this.#keptBytes = 0;

@@ -56,8 +56,8 @@ export class NodeConnection implements Connection {
   }
 
   /** The receiver's buffer for the next read, or null to use the default one. */
-  roomForNext(): Buffer | null {
-    return this.#receivers?.roomForNext?.() ?? null;
+  nextReadBuffer(): Buffer | null {
+    return this.#receivers?.nextReadBuffer?.() ?? null;
   }
 
   handle(receivers: ConnectionReceivers): void {

@@ -84,7 +84,7 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
       run(from, `rename to ${to}`, () => retryWhileInUse(() => renameSync(from, to)));
     },
     syncDirectory: (path) => run(path, 'sync directory', () => syncDirectory(path)),
-    settleDirectory: (path) => runAsync(path, 'sync directory', () => settleDirectory(path)),
+    syncDirectoryAsync: (path) => runAsync(path, 'sync directory', () => syncDirectoryAsync(path)),
     readFile: (path) => run(path, 'read', () => retryWhileInUse(() => readFileSync(path))),
     writeFileAtomic: (path, bytes) => run(path, 'write', () => writeFileAtomic(path, bytes)),
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
@@ -137,7 +137,7 @@ function syncDirectory(path: string): void {
   }
 }
 
-async function settleDirectory(path: string): Promise<void> {
+async function syncDirectoryAsync(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const directory = await open(path, constants.O_RDONLY);
   try {

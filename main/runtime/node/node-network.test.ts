@@ -88,7 +88,7 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
           total += chunk.length;
           if (total === sent.length) whenAll();
         },
-        roomForNext: () => (total === sent.length ? null : received.subarray(total)),
+        nextReadBuffer: () => (total === sent.length ? null : received.subarray(total)),
         onClose: () => undefined,
         onDrain: () => undefined,
       });

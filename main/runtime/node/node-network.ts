@@ -15,7 +15,7 @@ import { connectSocketPath, listenSocketPath, type PrivateSockets } from './priv
 import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
- * The size of the default read buffer. Larger frames are read directly into the receiver's buffer (`roomForNext`). That
+ * The size of the default read buffer. Larger frames are read directly into the receiver's buffer (`nextReadBuffer`). That
  * costs 0.25 to 0.5 CPU seconds per GB, compared with 0.6 for reading through the default buffer.
  */
 const readBytesMax = 64 * 1024;
@@ -46,7 +46,7 @@ function receiving(
   return {
     onread: {
       // Node calls this before the first read and after every read.
-      buffer: () => target?.roomForNext() ?? own,
+      buffer: () => target?.nextReadBuffer() ?? own,
       callback: (count, buffer) => {
         onReceive();
         target?.receive(Buffer.from(buffer.buffer, buffer.byteOffset, count));

@@ -129,7 +129,7 @@ export class SimulatedDiskView implements Disk {
     this.#disk.syncNamesTo(path);
   }
 
-  async settleDirectory(path: string): Promise<void> {
+  async syncDirectoryAsync(path: string): Promise<void> {
     this.#check(path, 'sync');
     const { clock } = this.#user;
     await pause(clock, this.#disk.syncDelayMs);

@@ -101,7 +101,7 @@ export class SimulatedNetwork implements SegmentTransport {
    * Closes the listeners and connections of a node that has died. If `silently` is true, as after a power loss, its
    * peers are not notified until the node restarts.
    */
-  endLife(life: NodeIncarnation, silently: boolean): void {
+  closeNode(life: NodeIncarnation, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
       if (bound.life === life) this.#ports.delete(port);
     }

@@ -119,7 +119,7 @@ export class SimulatedWorld {
     const state = this.#nodes.get(nodeId);
     if (state?.life.isAlive !== true) return;
     state.life.end();
-    this.network.endLife(state.life, false);
+    this.network.closeNode(state.life, false);
   }
 
   /**
@@ -131,7 +131,7 @@ export class SimulatedWorld {
     if (state?.life.isAlive === true) {
       state.life.end();
       state.diedSilently = true;
-      this.network.endLife(state.life, true);
+      this.network.closeNode(state.life, true);
     }
     this.disk(nodeId).losePower(options.torn === true ? this.random : null);
   }

@@ -77,7 +77,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
     case 'PROTOBUF': {
       const types = parseProtoMessageTypes(schema);
       return {
-        messages: schema.isMainFirst === false ? types.names : types.ownNames,
+        messages: schema.isMainFirst === false ? types.names : types.mainFileNames,
         writing: (message) => {
           const type = types.find(message);
           return { write: createProtoWriter(types, type), messageIndexes: types.messageIndexesOf(type.fullName) };

@@ -6,7 +6,7 @@ import { ResponseMemoryLimiter, type ConnectionWithUnreadResponses } from './res
 const mebibyte = 1024 * 1024;
 
 function holderIn(lost: string[], name: string): ConnectionWithUnreadResponses {
-  return { lose: () => void lost.push(name) };
+  return { evict: () => void lost.push(name) };
 }
 
 test('when unread responses exceed 128 MiB, closes the connection that has been stalled the longest', () => {

@@ -14,8 +14,8 @@ const recordBudgetFraction = 1 / 4;
  */
 const recordBytesMin = 64 * 1024;
 
-/** A connection that the limiter can close, by calling `lose`, to free the memory of its unread responses. */
-export type ConnectionWithUnreadResponses = { lose(): void };
+/** A connection that the limiter can close, by calling `evict`, to free the memory of its unread responses. */
+export type ConnectionWithUnreadResponses = { evict(): void };
 
 export class ResponseMemoryLimiter {
   /** The unread bytes of each connection. The connection that has been stalled the longest comes first. */
@@ -39,7 +39,7 @@ export class ResponseMemoryLimiter {
       // Stop if the next connection to close is `holder` itself. Its client has not had time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
-      first.lose();
+      first.evict();
     }
   }
 }

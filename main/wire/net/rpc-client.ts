@@ -107,7 +107,7 @@ export class RpcClient {
     this.#splitter = new FrameSplitter({ frameBytesMax, eagerFrameBytesMax: eagerResponseBytesMax });
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
-      roomForNext: () => this.#splitter.room,
+      nextReadBuffer: () => this.#splitter.room,
       onDrain: () => undefined,
       onClose: (reason) => this.#close(reason ?? new NetworkError('closed', `${this.#address} closed the connection`)),
     });

@@ -138,7 +138,7 @@ export class ServerConnection implements RequestSource {
     this.lastActiveMs = environment.clock.monotonicMs();
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
-      roomForNext: () => this.#splitter.room,
+      nextReadBuffer: () => this.#splitter.room,
       onDrain: () => this.#onDrain(),
       onClose: (reason) => {
         if (reason instanceof NetworkError && reason.code === 'handshake') this.#authenticationFailed(reason.message);
@@ -148,7 +148,7 @@ export class ServerConnection implements RequestSource {
   }
 
   /** The number of requests that are queued or in flight. */
-  get unansweredCount(): number {
+  get pendingRequestCount(): number {
     return this.#waiting.length + this.#inFlight.length;
   }
 
@@ -358,7 +358,7 @@ export class ServerConnection implements RequestSource {
   }
 
   /** Closes the connection because its unread responses hold memory that the node needs. */
-  lose(): void {
+  evict(): void {
     const { connectionId, clientAddress } = this;
     const message = 'the client is not reading its responses, and unread responses exceed the memory limit';
     this.#environment.onProblem({ kind: 'answers-untaken', connectionId, clientAddress, message, error: null });
@@ -380,7 +380,7 @@ export class ServerConnection implements RequestSource {
       this.#mustWaitForMemory() ||
       !this.#isDrained ||
       this.#unmute !== null ||
-      this.unansweredCount >= connectionInFlightMax ||
+      this.pendingRequestCount >= connectionInFlightMax ||
       (this.#waiting.length > 0 && this.#waitingBytes >= connectionWaitingBytesMax);
     if (isFull === this.#isPaused) return;
     this.#isPaused = isFull;

@@ -33,7 +33,7 @@ test("splits an election's duration into phases using journal events and client 
       { client, partition: 'payments-0', atMs: 3300 },
     ],
     refusals: [],
-    strays: [],
+    notLeaderErrors: [],
   };
   expect(findElections(input)).toMatchObject([
     { of: 'payments-0', epoch: 4, detectionMs: 900, metadataMs: 20, discoveryMs: 200, totalMs: 1125, faultAtMs: 1000 },
@@ -44,7 +44,7 @@ test("splits an election's duration into phases using journal events and client 
     offlineMs: 0,
   });
   // The old leader acknowledged one request before it rejected the next.
-  const handedOver = { ...input, strays: [{ client, partition: 'payments-0', untilMs: 2130 }] };
+  const handedOver = { ...input, notLeaderErrors: [{ client, partition: 'payments-0', untilMs: 2130 }] };
   expect(findElections(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
   // The client found the new leader quickly, but that leader rejected writes until enough replicas were in sync.
   const refused = {
@@ -70,6 +70,6 @@ test('counts a partition that never gets a leader again as offline until the end
     { id: 'broker-3:1', source: 'broker-3', sequence: 1, wallMs: 0, monotonicMs: 1000, cause: null, entry },
   ];
   const topics = new Set(['payments']);
-  const input = { originMs: 0, events, steps: [], topics, acknowledgements: [], refusals: [], strays: [] };
+  const input = { originMs: 0, events, steps: [], topics, acknowledgements: [], refusals: [], notLeaderErrors: [] };
   expect(computeIsrMetrics(input, new Map([['payments', 3]]), 5000).offlineMs).toBe(4000);
 });

@@ -24,7 +24,7 @@ export type ElectionEvidence = {
   /** The acknowledgements that the clients received, oldest first. */
   readonly acknowledgements: readonly Acknowledgement[];
   readonly refusals: readonly Refusal[];
-  readonly strays: readonly NotLeaderError[];
+  readonly notLeaderErrors: readonly NotLeaderError[];
 };
 
 /** Collects the election evidence for the drill's topics. */
@@ -54,10 +54,10 @@ export function collectElectionEvidence({
   const refusals = clients.marks
     .filter(({ kind, text }) => kind === 'error' && text.startsWith('NOT_ENOUGH_REPLICAS'))
     .map(({ partition = '', atMs, untilMs }) => ({ partition, fromMs: atMs, toMs: untilMs }));
-  const strays = clients.marks
+  const notLeaderErrors = clients.marks
     .filter(({ kind, text }) => kind === 'error' && text.startsWith('NOT_LEADER_OR_FOLLOWER'))
     .map(({ client, partition = '', untilMs }) => ({ client, partition, untilMs }));
-  return { originMs, events, steps, topics, acknowledgements, refusals, strays };
+  return { originMs, events, steps, topics, acknowledgements, refusals, notLeaderErrors };
 }
 
 /** Returns the elections of the drill's partitions and of the active controller, ordered by decision time. */
@@ -141,7 +141,7 @@ function partitionElections(input: ElectionEvidence, faults: readonly number[]):
       // If the client still got NOT_LEADER_OR_FOLLOWER after an acknowledgement, it had not found the new leader yet.
       // That acknowledgement must have come from the old leader.
       const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
-        input.strays.some(
+        input.notLeaderErrors.some(
           (each) =>
             each.client === client && each.partition === of && each.untilMs >= answeredMs && each.untilMs < nextAtMs,
         );

@@ -54,5 +54,5 @@ export function glueMessageNames(types: ProtoMessageTypes): readonly string[] {
     [...(types.known(name)?.fields.values() ?? [])]
       .filter(({ mapKey }) => mapKey !== null)
       .map((field) => `${name}.${pascalCase(field.name)}Entry`);
-  return types.ownNames.flatMap((name) => [name, ...entriesOf(name)]).toSorted();
+  return types.mainFileNames.flatMap((name) => [name, ...entriesOf(name)]).toSorted();
 }

@@ -100,7 +100,7 @@ export class ProtoMessageTypes {
    * The full names of the main file's message types. Only these types can be identified by the message indexes in
    * Confluent's framing.
    */
-  get ownNames(): readonly string[] {
+  get mainFileNames(): readonly string[] {
     return declaredNames(this.#roots.flatMap(withNested));
   }
 

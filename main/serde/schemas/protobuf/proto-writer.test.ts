@@ -125,7 +125,7 @@ test('with isMainFirst, uses the first file as the main file even if a later fil
     isMainFirst: true,
   });
   expect(types.find(null).fullName).toBe('a.M');
-  expect(types.ownNames).toEqual(['a.M', 'a.M.In', 'a.M.In.Deep']);
+  expect(types.mainFileNames).toEqual(['a.M', 'a.M.In', 'a.M.In.Deep']);
   expect(types.messageIndexesOf('a.M.In.Deep')).toEqual([0, 0, 0]);
   expect(types.messageIndexesOf('b.Unused')).toBeNull();
 });
@@ -134,7 +134,7 @@ test('omits map entry types from the message names but counts them in message in
   const entry = 'message MEntry { option map_entry = true; string key = 1; int32 value = 2; }';
   const types = new ProtoMessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
   expect(types.names).toEqual(['a.Acct', 'a.Acct.In']);
-  expect(types.ownNames).toEqual(['a.Acct', 'a.Acct.In']);
+  expect(types.mainFileNames).toEqual(['a.Acct', 'a.Acct.In']);
   expect(types.messageIndexesOf('a.Acct.In')).toEqual([0, 1]);
   expect(types.nameAt([0, 1])).toBe('a.Acct.In');
 });
