@@ -111,7 +111,7 @@ export class OnCallSession {
     this.#requireOpen();
     const known = this.#options.places[kind];
     if (known.includes(place)) return;
-    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `known: ${known.join(', ')}`);
+    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `there are ${known.join(', ')}`);
   }
 }
 

@@ -31,7 +31,13 @@ test('a stall from an expired period does not hide a later, shorter stall', () =
   const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => now.mockRestore());
   const monitor = new EventLoopMonitor();
-  const clock = monitor.watched({ ...nodeClock(), soon: (action) => action() });
+  const clock = monitor.watched({
+    ...nodeClock(),
+    soon: (action) => {
+      action();
+      return { cancel: () => undefined };
+    },
+  });
   clock.soon(() => (nowMs += 500));
   nowMs = 70_000;
   clock.soon(() => (nowMs += 400));
