@@ -4,7 +4,7 @@
 import { RegistryError } from './registry-error.ts';
 
 export const defaultContext = '.';
-/** The context whose settings are the fallback for all other contexts. */
+/** The context whose settings apply when neither a subject nor its own context has any. */
 export const globalContext = '.__GLOBAL';
 /** The subject prefix that matches all contexts. */
 export const allContextsPrefix = ':*:';

@@ -48,7 +48,7 @@ export type DrillEnvironment = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly control: ClusterControl;
   readonly bootstrap: readonly NodeEndpoint[];
-  /** Starts the user's programs. */
+  /** Starts the user's own client programs, which a drill can test. */
   readonly programs: Programs;
   readonly programSetup: ProgramSetup;
   readonly requests: ClientRequestFeed;

@@ -80,8 +80,8 @@ export class CloneJobs {
   }
 
   /**
-   * Returns 'building' while a clone is being built in this workspace, 'incomplete' if the build did not finish, and
-   * undefined otherwise.
+   * Returns 'building' while a clone is being built in this workspace, and 'incomplete' if the directory holds an
+   * unfinished clone. Returns undefined for any other workspace.
    */
   stateOf(id: string): WorkspaceView['clone'] {
     if (this.#jobs.get(id)?.view.state === 'running') return 'building';

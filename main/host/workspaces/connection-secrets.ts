@@ -33,7 +33,10 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   }
 }
 
-/** Writes secrets.json. The disk layer creates all files so that only their owner can read them. */
+/**
+ * Writes secrets.json, or removes it if there are no secrets. The disk layer creates files so that only their owner can
+ * read them.
+ */
 export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: ConnectionSecrets): void {
   const path = directory.file(fileName);
   if (secretNames(secrets).length === 0) disk.remove(path);
@@ -47,8 +50,8 @@ export type SavedConnection = { readonly settings: ExternalSettings; readonly se
 export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
- * Returns the secrets that an edited connection may use. Newly entered secrets are always used. Saved ones are reused
- * only for the brokers that they were saved for.
+ * Returns the secrets that an edited connection may use. Newly entered secrets take precedence over saved ones. A saved
+ * secret is reused only for the brokers that it was saved for.
  *
  * Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's consent.
  */

@@ -70,7 +70,7 @@ test('a cluster stopped while starting is not marked as failed', async () => {
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });
 });
 
-test('a cluster that is opened after the app has closed is not started', async () => {
+test('a cluster that finishes opening after close() is stopped instead of started', async () => {
   const { workspace, cluster, log } = host();
   let open = (_: HostedCluster): void => undefined;
   const started = workspace.start(() => new Promise((resolve) => (open = resolve)));

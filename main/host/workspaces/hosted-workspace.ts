@@ -62,8 +62,8 @@ export class HostedWorkspace {
   }
 
   /**
-   * Opens a cluster and begins to start it, without waiting until it is ready. Throws ClusterError if it cannot be
-   * opened.
+   * Opens a cluster and begins to start it, without waiting until it is ready. Throws if opening fails, unless the
+   * workspace was stopped in the meantime.
    */
   async start(open: () => Promise<HostedCluster>): Promise<void> {
     this.#setState('starting');

@@ -31,8 +31,8 @@ export class PreferenceFiles {
   }
 
   /**
-   * Sets a preference, or removes it if `value` is null. If a size limit would be exceeded, throws ClusterError and
-   * changes nothing.
+   * Sets a preference, or removes it if `value` is null. Throws ClusterError and changes nothing if the file is damaged
+   * or a size limit would be exceeded.
    */
   write(location: PreferenceLocation, name: string, value: string | null): void {
     const entries = this.#entries(location);

@@ -22,8 +22,8 @@ export class SharedRegistries {
    * Returns the saved registry settings and secrets for a connection, or null if there are none. `id` is null for a new
    * connection.
    *
-   * A connection that is joining a shared registry gets them from a connection that already uses it. Throws
-   * ClusterError if the two connections have different settings for that registry.
+   * A connection that is joining a shared registry gets the settings and secrets from a connection that already uses
+   * that registry. Throws ClusterError if the two connections have different settings for it.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#savedRegistryOf(id);

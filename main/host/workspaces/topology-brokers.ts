@@ -12,8 +12,8 @@ import {
 /**
  * Builds the broker list. `known` is the existing topology, or null for a new cluster.
  *
- * If the number of brokers is unchanged, they keep their ids and quorum roles, which their stored data depends on. They
- * also keep their ports, unless the cluster's first port has changed.
+ * If the number of brokers is unchanged, each broker keeps its id and quorum role, which its stored data depends on.
+ * Each also keeps its ports, unless the cluster's first port has changed.
  */
 export function buildTopologyBrokers(
   first: number,

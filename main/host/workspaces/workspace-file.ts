@@ -1,5 +1,5 @@
-// The workspace file format, used both in a workspace's directory and for exports. It holds the name and settings but
-// never data, and holds secrets only on request, so it can be shared and kept in version control. Pure.
+// The workspace file format, used both in a workspace's directory and for exports. It holds the name and settings, but
+// no topic data. An export includes secrets only on request, so that it can be shared. Pure.
 
 import * as v from 'valibot';
 import type { ConnectAccess } from '../../contract/connect-views.ts';

@@ -37,7 +37,7 @@ test('created workspaces are read back with their own saved port ranges', async 
   ]);
 });
 
-test('the workspace that the app was started with is named after the homeName option until the user renames it', async () => {
+test('the startup workspace is shown under homeName until the user renames the workspace', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';

@@ -186,7 +186,10 @@ export class WorkspaceStore {
     this.#writeFile(id, file);
   }
 
-  /** Creates a workspace with the same settings and its own ports, optionally with a copy of the data. */
+  /**
+   * Creates a workspace with the same settings. The duplicate of a local cluster gets its own ports and, if `withData`
+   * is true, a copy of the data.
+   */
   async duplicate(id: string, name: string, withData: boolean): Promise<string> {
     const ids = withData ? [id] : [];
     const copy = { ids, made: this.#duplicate(id, name, withData, ids) };
@@ -248,9 +251,10 @@ export class WorkspaceStore {
   }
 
   /**
-   * Moves a cluster to a new free port range, for use when another program has taken its ports. Returns false and
-   * changes nothing if the user chose the ports. The same applies if the cluster has data, because it has then run
-   * before and clients may know its ports.
+   * Moves a cluster to a new free port range, for use when another program has taken its ports. Returns whether it did.
+   *
+   * Only automatically chosen ports of a cluster without data are changed. A cluster with data has run before, so
+   * clients may know its ports.
    */
   reassignUnusedPorts(id: string): Promise<boolean> {
     return this.#runSerially(() => this.#reassignUnusedPorts(id));

@@ -213,7 +213,7 @@ test('a workspace cannot be deleted while it is being opened', async () => {
   expect(store.get(id).name).toBe('theirs');
 });
 
-test('an imported cluster gets new ports if its own overlap with another workspace', async () => {
+test('an imported cluster gets new ports if another workspace uses the ports in the file', async () => {
   const { handlers, store } = open();
   const plain: Local = { ...local, brokers: 3, configs: {} };
   await handlers['workspaces.create']({ name: 'here', settings: { ...plain, port: 20_000 } });

@@ -38,7 +38,7 @@ export type WorkspacesOptions = {
   readonly isRootEphemeral: boolean;
   /** The path of the broker bundle, which is used to run brokers while a clone is built. */
   readonly brokerScript: string;
-  /** The cluster that the app was started with. The caller has prepared it but not started it. */
+  /** The "home" cluster, which the app was launched with. The caller has prepared it but not started it. */
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
@@ -115,9 +115,9 @@ export class Workspaces implements AppApi {
   }
 
   /**
-   * Starts the workspaces that were running when the app last exited. A workspace that fails to start shows its error
-   * in the list, and does not make this method reject. Pass `api` to start the workspaces through a wrapper of this
-   * class.
+   * Starts the workspaces that were running when the app last exited, except for the home cluster and those that
+   * another process is running. A failure to start one does not make this method reject. Pass `api` to start the
+   * workspaces through a wrapper of this class.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
@@ -419,7 +419,10 @@ export class Workspaces implements AppApi {
     this.#requireNotBeingCopied(this.#store.get(id));
   }
 
-  /** Throws if the workspace's data is being copied, because a change would make the copy inconsistent. */
+  /**
+   * Throws while the workspace takes part in a data copy or is being built as a clone, because a change would make the
+   * result inconsistent.
+   */
   #requireNotBeingCopied({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;
     throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
@@ -448,7 +451,10 @@ export class Workspaces implements AppApi {
     if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `correct ${problem.name}`);
   }
 
-  /** Publishes the workspace list once per second while a cluster is running and there are subscribers. */
+  /**
+   * Publishes the workspace list periodically while any workspace has a cluster, so that the displayed metrics stay
+   * current.
+   */
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), metricsIntervalMs), () => {
@@ -472,8 +478,8 @@ export class Workspaces implements AppApi {
 }
 
 /**
- * Replaces `[hidden]` placeholders in the configs with the saved values. The UI never receives secret values, so it
- * sends the placeholders back.
+ * Replaces `[hidden]` placeholders in the configs with the saved values. The workspace list hides secret values, so the
+ * UI sends the placeholders back.
  */
 function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;

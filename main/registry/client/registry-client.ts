@@ -27,8 +27,8 @@ export class RemoteRegistryError extends ClusterError {
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutMs = 10_000;
 /**
- * The timeout for write requests. It is longer than the read timeout, because a registry blocks writes while its
- * `_schemas` topic has no leader.
+ * The timeout for all requests other than GET. It is longer, because a registry blocks writes while its `_schemas`
+ * topic has no leader.
  */
 const writeTimeoutMs = 20_000;
 /** The response size limit. A page of a thousand schemas can be several megabytes. */
@@ -52,7 +52,7 @@ export class RegistryClient {
 
   /**
    * Sends a request and returns its JSON response. `path` must start with a slash. Throws RemoteRegistryError for an
-   * error response, or ClusterError if no address responds.
+   * error response, and ClusterError for other failures, such as an unreachable registry.
    */
   async request(method: Method, path: string, body?: Json): Promise<Json> {
     const { urls, clock } = this.#endpoint;

@@ -49,7 +49,7 @@ test('registers, checks, lists, reads and deletes schemas, and describes their c
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 });
 
-test('resolves an id in the context of the subject, and in the default context for other subjects', async () => {
+test('resolves an id in the subject’s context, and falls back to the default context', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('refunds-value', avro(id)));

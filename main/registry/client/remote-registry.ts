@@ -35,8 +35,8 @@ const eagerVersions = 3;
  */
 const checkedVersionsMax = 100;
 /**
- * Limits the lookups for a schema's "used by" list. Resolving a referencing schema's id to its subject and version
- * costs one request, so entries beyond this count show only the id.
+ * The maximum number of referencing schemas that a "used by" list shows by subject and version. Each costs one request,
+ * so further entries show only the schema id.
  */
 const referrerLookupsMax = 20;
 const concurrentRequestsMax = 8;
@@ -199,8 +199,8 @@ export class RemoteRegistry {
   }
 
   async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
-    // Parsing fails if the credentials may not read a referenced subject. Return null in that case, because the
-    // schema's text can still be shown.
+    // Return null if the schema cannot be parsed, for example because the credentials may not read a referenced
+    // subject. The schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parseWithReferences(subject, await this.#version(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
@@ -313,7 +313,7 @@ export class RemoteRegistry {
     }
   }
 
-  /** Whether the registry has the `/mode` endpoint. This serves to detect Apicurio, which lacks it. */
+  /** Whether the registry has the `/mode` endpoint. This is used to detect Apicurio, which lacks it. */
   #hasModes(): Promise<boolean> {
     this.#modes ??= this.#client.request('GET', '/mode').then(
       () => true,
@@ -485,7 +485,7 @@ function nullIfRejected(error: unknown): null {
   throw error;
 }
 
-/** Turns a "not found" or "not supported" error into null, and rethrows any other. */
+/** Turns a 404 or 405 error from the registry into null, and rethrows any other error. */
 function nullIfNotFound(error: unknown): null {
   if (isNotFound(error)) return null;
   throw error;

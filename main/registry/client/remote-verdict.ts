@@ -1,4 +1,4 @@
-// Asks a remote registry whether a new schema is compatible with all versions that the compatibility level covers.
+// Requests a compatibility check of a new schema from a remote registry.
 
 import type { InputOf } from '../../contract/contract.ts';
 import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';

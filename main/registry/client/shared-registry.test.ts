@@ -61,7 +61,7 @@ test('shows the new schema after another client permanently deleted a subject an
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).versions[0]?.text).toContain('New');
 });
 
-test('looks an id up again once its cached schema has expired', async () => {
+test('fetches a schema id again after its cache entry expires', async () => {
   let name = 'Old';
   const { handlers, clock } = open(
     await serveJson(() => ({ status: 200, body: { schema: record('', 1, name).text } })),
@@ -96,7 +96,7 @@ test.each([
   expect(arrivals[1]).toBeGreaterThanOrEqual(waitMs);
 });
 
-test('reports a long Retry-After, and sends nothing until it has passed', async () => {
+test('reports a long Retry-After delay as an error, and sends no request during the delay', async () => {
   let count = 0;
   const url = await serveJson(() =>
     ++count > 1 ? { status: 200 } : { status: 429, headers: { 'retry-after': '60' } },

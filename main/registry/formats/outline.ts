@@ -8,7 +8,7 @@ export type OutlineEntry = {
   readonly name: string;
   /** Describes the type and its constraints. */
   readonly text: string;
-  /** The unit or scale of a number, if it has a logical type. */
+  /** The time unit or decimal scale of an Avro logical type, or null. */
   readonly unit: string | null;
 };
 

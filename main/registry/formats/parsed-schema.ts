@@ -15,7 +15,7 @@ export type ResolvedReference = { readonly name: string; readonly schema: string
 
 /** A reason why data written with one schema cannot be read with another. */
 export type Incompatibility = {
-  /** The error type, as Confluent's registry names it. */
+  /** The error type, such as `TYPE_CHANGED`. It follows the naming of Confluent's registry. */
   readonly type: string;
   /** The location in the schema. */
   readonly path: string | null;
@@ -33,7 +33,7 @@ export type ParseOptions = {
 
 export type ParsedSchema = {
   readonly type: SchemaType;
-  /** The text that is stored and that determines schema identity. */
+  /** The schema's text in canonical form. This text is stored, unless the schema is registered with normalization. */
   readonly canonical: string;
   /** Returns the normalized text, which is the same for schemas that differ only in details such as property order. */
   normalized(): string;

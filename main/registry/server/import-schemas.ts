@@ -10,7 +10,8 @@ import { LogBackedRegistry } from './log-backed-registry.ts';
 import { readMetadata, serializeRegistryRecord, type RegistryRecord } from './state/records.ts';
 
 /**
- * The maximum number of characters in one write, which keeps each record batch far below Kafka's default size limit.
+ * The target size of one write, in characters. It keeps record batches far below Kafka's default size limit. A larger
+ * schema is written in a batch of its own.
  */
 const batchCharactersMax = 200_000;
 

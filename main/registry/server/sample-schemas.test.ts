@@ -79,7 +79,7 @@ test.each([
   expect(() => write('{"addr":{"zip":"x"}}')).toThrow('addr.zip: ');
 });
 
-test('lists a field only once if several records of a union have it', async () => {
+test('lists a field only once if several records of a union share the field name', async () => {
   const record = (name: string, type: string) => ({ type: 'record', name, fields: [{ name: 'id', type }] });
   await register('Placed', 'AVRO', record('Placed', 'string'));
   await register('Cancelled', 'AVRO', record('Cancelled', 'long'));
@@ -120,7 +120,7 @@ test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)(
   },
 );
 
-test('refuses an Avro default that contains itself', async () => {
+test('rejects an Avro default value that would expand infinitely', async () => {
   const schema = { type: 'record', name: 'A', fields: [{ name: 'a', type: 'A', default: {} }] };
   expect(await register('endless', 'AVRO', schema)).toEqual({ status: 422, body: expect.stringContaining('endless') });
 });

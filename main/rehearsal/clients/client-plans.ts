@@ -1,4 +1,4 @@
-// The configuration of each kind of client that a drill or a lab runs.
+// The settings of the built-in clients that drills and labs run, such as producers and consumer groups.
 
 import type { ProducerSettings } from './producer-presets.ts';
 
@@ -34,7 +34,7 @@ export type GroupPlan = {
   readonly sessionTimeoutMs: number;
   readonly workPerRecordMs: number;
   readonly isolation: 'read_uncommitted' | 'read_committed';
-  /** auto.offset.reset: where to start when there is no committed offset. */
+  /** auto.offset.reset: where to start when there is no committed offset, or the position is out of range. */
   readonly offsetReset: 'earliest' | 'latest';
   /** Simulates a consumer that hands records to a worker thread, and keeps polling and auto-committing meanwhile. */
   readonly worksInBackground: boolean;

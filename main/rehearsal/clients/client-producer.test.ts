@@ -153,7 +153,7 @@ describe('errors', () => {
     expect(outcomes).toMatchObject([{ type: 'failed', error: 'REQUEST_TIMED_OUT', mayBeWritten: false }]);
   });
 
-  it('with acks=0, acknowledges a record once it is written to the socket, even if the broker rejects it', async () => {
+  it('with acks=0, acknowledges a record after the socket write, even if the broker rejects the record', async () => {
     const settings = { acks: 0 as const, enableIdempotence: false, retries: 0, lingerMs: 0 };
     const { world, producer, log, outcomes, send } = await start(settings, () => ErrorCode.NOT_LEADER_OR_FOLLOWER);
     send('a');
@@ -175,7 +175,7 @@ it('send returns false while buffer.memory is full, and room() resolves when spa
   expect(send('z')).toBe(false);
 });
 
-it('close reports that a record may be written if its request is in flight', async () => {
+it('close() fails an in-flight record with mayBeWritten set', async () => {
   const { world, producer, log, outcomes, send } = await start({ lingerMs: 0 });
   send('connects');
   await world.settle(producer.flush());

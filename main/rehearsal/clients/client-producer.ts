@@ -121,7 +121,7 @@ export class ClientProducer {
     await flushed;
   }
 
-  /** Flushes for at most `timeoutMs`, then fails all remaining records. */
+  /** Flushes for at most `timeoutMs`, then closes the connections. Records that are still pending fail. */
   async close(timeoutMs = 30_000): Promise<void> {
     if (this.#sender.isClosed) return;
     await waitAtMost(this.#options.runtime.clock, timeoutMs, this.flush());

@@ -30,7 +30,8 @@ export class CopierLoad {
   #fenced = 0;
   #isStopped = false;
   /**
-   * The `partition offset` of every input record that has been processed, to detect records that are processed twice.
+   * The input records that have been processed, as `<partition> <offset>` strings. Used to detect records that are
+   * processed twice.
    */
   readonly #processedInputs = new Set<string>();
   #workedAgain = 0;

@@ -29,7 +29,7 @@ export type CopierOptions = {
   readonly identity: string;
   readonly from: string;
   readonly to: string;
-  /** The process name, such as `ledger-1`, which also labels its timeline lane. */
+  /** The process name, such as `ledger-1`, which also labels its row in the drill's timeline. */
   readonly name: string;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
@@ -48,7 +48,9 @@ const idleMs = 20;
 const stopRetryMs = 5000;
 const partitionMaxBytes = 65_536;
 
-/** Thrown when another process has taken over the transactional id, so that this one can no longer write. */
+/**
+ * Thrown when this process can no longer write, usually because another process has taken over the transactional id.
+ */
 class Fenced extends Error {
   override readonly name = 'Fenced';
 }
@@ -126,15 +128,15 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Crashes the process the next time it has done only one of writing and committing. Resolves when it has ended. */
+  /** Crashes the process the next time it is between writing its output and committing. Resolves when it has ended. */
   async crash(): Promise<void> {
     this.#isCrashRequested = true;
     await this.#done;
   }
 
   /**
-   * Freezes the process, like a long garbage collection pause, the next time it has done only one of writing and
-   * committing.
+   * Freezes the process the next time it is between writing its output and committing. This simulates a long garbage
+   * collection pause.
    */
   async freeze(): Promise<void> {
     this.#isFreezeRequested = true;
@@ -355,9 +357,10 @@ export class Copier {
   }
 
   /**
-   * Repeats `attempt` until it succeeds, and throws Fenced if the process is fenced. In at-most-once mode, only
-   * retriable error codes are retried, and any other failure is thrown. Throws Ended if the process is stopping
-   * and has run out of time.
+   * Repeats `attempt` until it succeeds. Throws Fenced if the process is fenced, and Ended if the process is stopping
+   * and its retry time has run out.
+   *
+   * In at-most-once mode, only retriable error codes are retried, and any other failure is thrown.
    */
   async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#options.runtime.clock.monotonicMs() < this.#retryUntilMs) {

@@ -34,8 +34,9 @@ const keys = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /**
- * kafkajs's metadata.max.age.ms. It is short because a former leader may only time out or return empty fetches, and
- * kafkajs refreshes its metadata after neither. It finds the new leader only when the metadata expires.
+ * kafkajs's metadata.max.age.ms. Requests to a former leader may simply time out or return no records, and neither
+ * makes kafkajs refresh its metadata. It then finds the new leader only when the metadata expires, so this value is
+ * short.
  *
  * Connections to a broker that timed out are refused for the same duration, so that the refresh goes to another broker.
  */
@@ -280,7 +281,7 @@ function isOutOfOrder(error: unknown): boolean {
   return error instanceof Error && 'type' in error && error.type === 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 }
 
-/** A send that takes at least this long is reported as unavailability. */
+/** Writes are reported as unavailable when a send has gone unacknowledged for at least this long. */
 const unavailableFromMs = 250;
 
 async function createTopic(kafka: Kafka, topic: string, replicationFactor: number): Promise<void> {

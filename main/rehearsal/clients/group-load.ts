@@ -26,7 +26,9 @@ export type PartitionPosition = {
 type PartitionProgress = {
   nextOffset: number;
   highWatermark: number;
-  /** When the group fell behind on this partition, or null while it is caught up. */
+  /**
+   * When the current backlog on this partition was first seen, or null if no backlog has been seen since the last read.
+   */
   behindSinceMs: number | null;
   lastReadMs: number;
   owner: string | null;
@@ -135,7 +137,7 @@ export class GroupLoad {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
 
-  /** Makes the members refresh the topic's metadata, as they would when it expires. */
+  /** Makes the members pick up partitions that were added to the topic. */
   refreshTopic(): void {
     for (const member of this.#members) member.refreshTopic();
   }

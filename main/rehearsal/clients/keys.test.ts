@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createKeyGenerator } from './keys.ts';
 
-test('a hot key gets its configured share of the records, which `suffixes` splits over several keys', () => {
+test('a hot key gets its configured share of the records, and `suffixes` splits that share over several keys', () => {
   const hot = [{ key: 'shoes', share: 0.5 }];
   const count = (next: () => Buffer | null, wanted: (key: string) => boolean) =>
     Array.from({ length: 2000 }, () => next()?.toString() ?? '').filter(wanted).length / 2000;

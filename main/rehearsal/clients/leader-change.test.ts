@@ -19,28 +19,37 @@ async function start(failsAfterAppend: boolean) {
   return { world, log, options: { runtime: world.runtimeFor(2), bootstrap: [addressOf(1)], clientId: 'test' } };
 }
 
-test.each([false, true])('ClientProducer reports whether the batch may be written (appended: %s)', async (appended) => {
-  const { world, options } = await start(appended);
-  const durable = findProducerPreset('durable')?.settings as ProducerSettings;
-  const settings: ProducerSettings = { ...durable, compressionType: 'none', retries: 0, enableIdempotence: false };
-  const producer = new ClientProducer({ ...options, settings });
-  await world.settle(producer.start(['orders']));
-  const outcomes: SendOutcome[] = [];
-  producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('a') }, (each) => outcomes.push(each));
-  await world.settle(producer.flush());
-  expect(outcomes).toMatchObject([{ type: 'failed', mayBeWritten: appended }]);
-});
+test.each([false, true])(
+  'ClientProducer sets mayBeWritten only if the leader appended the batch (appended: %s)',
+  async (appended) => {
+    const { world, options } = await start(appended);
+    const durable = findProducerPreset('durable')?.settings as ProducerSettings;
+    const settings: ProducerSettings = { ...durable, compressionType: 'none', retries: 0, enableIdempotence: false };
+    const producer = new ClientProducer({ ...options, settings });
+    await world.settle(producer.start(['orders']));
+    const outcomes: SendOutcome[] = [];
+    producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('a') }, (each) => outcomes.push(each));
+    await world.settle(producer.flush());
+    expect(outcomes).toMatchObject([{ type: 'failed', mayBeWritten: appended }]);
+  },
+);
 
 test.each([
   [false, { baseOffset: 100 }],
   [true, { code: 'REQUEST_TIMED_OUT' }],
-])('MessageProducer writes a record without a producer id only once (appended: %s)', async (appended, outcome) => {
-  const { world, log, options } = await start(appended);
-  await prepareCompression();
-  const client = new ClusterClient(options);
-  await world.settle(client.refresh(['orders']));
-  const record = { topic: 'orders', partition: 0, key: null, value: 'YQ==', headers: [], count: 1 };
-  const producing = new MessageProducer(client, options.runtime).one({ ...record, acks: -1, compression: 'none' }, [0]);
-  expect(await world.settle(producing.catch((error: unknown) => error))).toMatchObject(outcome);
-  expect(log).toHaveLength(1);
-});
+])(
+  'MessageProducer does not duplicate a non-idempotent record after a leader change (appended: %s)',
+  async (appended, outcome) => {
+    const { world, log, options } = await start(appended);
+    await prepareCompression();
+    const client = new ClusterClient(options);
+    await world.settle(client.refresh(['orders']));
+    const record = { topic: 'orders', partition: 0, key: null, value: 'YQ==', headers: [], count: 1 };
+    const producing = new MessageProducer(client, options.runtime).one(
+      { ...record, acks: -1, compression: 'none' },
+      [0],
+    );
+    expect(await world.settle(producing.catch((error: unknown) => error))).toMatchObject(outcome);
+    expect(log).toHaveLength(1);
+  },
+);

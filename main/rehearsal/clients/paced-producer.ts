@@ -39,7 +39,7 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** `isAnswered` checks the records that were sent within this time plus its `withinMs` argument. */
+/** How far back `isAnswered` looks, in addition to its `withinMs` argument. */
 const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
@@ -71,7 +71,7 @@ export class PacedProducer {
   #recentLatencies: number[] = [];
   #sampledMs = 0;
   #sampledCount = 0;
-  /** Failed attempts, counted by error name. */
+  /** Failed attempts to send a batch, counted by error name. This includes network errors. */
   readonly refusals = new Map<string, number>();
 
   constructor(options: PacedProducerOptions) {

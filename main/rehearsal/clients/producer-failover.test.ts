@@ -50,7 +50,7 @@ async function start(preset: PresetName) {
   };
 }
 
-it('sends to the new leader as soon as metadata names it, ignoring any pending backoff', async () => {
+it('sends to the new leader as soon as metadata reports the leader, ignoring any pending backoff', async () => {
   const { world, producer, first, second, events, outcomes, elect, stopWriting } = await start('durable');
   await world.runFor(500);
   expect(first.log.length).toBeGreaterThan(10);

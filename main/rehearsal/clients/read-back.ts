@@ -45,7 +45,10 @@ export async function readRecordNames(
   return { names, nextOffset };
 }
 
-/** Reads the partitions to their end. Throws ClusterError if one cannot be read before the deadline. */
+/**
+ * Reads every partition of the topics up to its high watermark. Throws ClusterError if a partition cannot be read
+ * before the deadline.
+ */
 export async function readFinalLogs(
   client: ClusterClient,
   clock: Clock,

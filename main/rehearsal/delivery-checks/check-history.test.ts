@@ -1,4 +1,4 @@
-// Tests the checker with a valid history and with one violation of each guarantee.
+// Tests the checker with a valid history and with histories that violate Kafka's guarantees.
 
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
@@ -238,7 +238,7 @@ it('a record read from a deposed leader may be lost if the topic allows unclean 
   expect(rules(shown(0))).toEqual(['read-changed']);
 });
 
-describe('losses that Kafka accepts (KIP-966)', () => {
+describe('losses that Kafka permits (KIP-966)', () => {
   const events = [sent(0), acknowledged(0, 0)];
   const fact = (atMs: number, leader: number, isUnclean: boolean, ...inSyncReplicas: number[]) => ({
     ...orders,
@@ -260,7 +260,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
   ];
   const uncleanEnds = [end(7, 3), end(9, 2), end(11, 1)];
 
-  it('a loss is accepted if all in-sync replicas shut down uncleanly, even though a disk still held the record', () => {
+  it('a loss is permitted if all in-sync replicas shut down uncleanly, even though a disk still held the record', () => {
     const report = checkHistory(history(events, log(), { inSync, diskLosses, uncleanEnds }));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lostGivenUp: 1, lostExcused: 0 });
@@ -288,7 +288,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
     expect(report.counts).toMatchObject({ lostGivenUp: 0, lostExcused: 1 });
   });
 
-  it('a loss after an unclean election is accepted only for topics that allow such elections', () => {
+  it('a loss after an unclean election is permitted only for topics that allow such elections', () => {
     const unclean = { inSync: [fact(0, 1, false, 1, 2), fact(6, 3, true, 3)], diskLosses: [], uncleanEnds: [] };
     expect(rules(history(events, log(), unclean))).toEqual(['lost']);
     const report = checkHistory(history(events, log(), { ...unclean, uncleanTopics: ['orders'] }));
@@ -344,7 +344,7 @@ describe('deleted records, compaction and group ownership', () => {
     expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 
-  it('reports a partition that a coordinator assigns while another member still holds it', () => {
+  it('reports a partition that is assigned to one member while another member is still the owner', () => {
     const groupPartition = { ...orders, group: 'g', coordinator: 1 };
     const owned = (member: string, epoch: number, atMs: number): HistoryEvent => {
       return { type: 'owned', atMs, ...groupPartition, member, epoch };
@@ -372,7 +372,7 @@ it("parseRecordName parses the name that formatRecordName puts in a record's val
   expect(parseRecordName('something else')).toBeNull();
 });
 
-it('allows a later leader to acknowledge an idempotent retry before the first leader’s other acknowledgements arrive', () => {
+it('an idempotent retry acknowledged by a later leader does not count as two leaders in one epoch', () => {
   const events = [sent(0), sent(0, 'plain'), acknowledged(0, 0, 'safe', 2), acknowledged(0, 1, 'plain', 1)];
   expect(rules(history(events, log(stored(0, 0), stored(1, 0, 'plain'))))).toEqual([]);
 });

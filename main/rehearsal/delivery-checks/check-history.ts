@@ -25,7 +25,7 @@ import { isLossPermitted, classifyLoss, type LossClassification } from './loss-e
 
 export const violationCountMax = 100;
 
-/** The record read at an offset, and when it was first read. */
+/** The record that was read at an offset, with the time and leader epoch of the read that first returned it. */
 type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
 
 export function checkHistory(history: ClientHistory): HistoryReport {
@@ -235,7 +235,8 @@ class HistoryCheck {
     }
   }
 
-  // Checks that all consumers read the same record at each offset, and that the final log still has that record.
+  // Checks that consumers read the same record at each offset, and that the final log still has that record. Deletions
+  // and losses that Kafka permits are not violations.
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
@@ -320,7 +321,7 @@ class HistoryCheck {
     known.set(key, reported);
   }
 
-  // Checks that a group's committed offsets never go backwards.
+  // Checks that a group's committed offsets do not go backwards, and that the group skipped no records.
 
   #checkCommits(): void {
     const commits = this.#history.events.filter(

@@ -62,7 +62,7 @@ function tookPartInDeletion(
   );
 }
 
-/** Checks that each key's latest acknowledged record, or a newer one, is in the log. */
+/** Checks that the log holds each key's latest acks=all record, or a newer one, unless Kafka permits its loss. */
 function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolation): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {

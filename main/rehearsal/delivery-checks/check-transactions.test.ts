@@ -177,7 +177,7 @@ describe('violations', () => {
   });
 });
 
-it('allows either result for a transaction with an unknown outcome, and excuses losses caused by a power failure', () => {
+it('allows an unknown outcome to end in an abort, and permits losses caused by a power failure', () => {
   expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
   const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };

@@ -1,5 +1,5 @@
-// The history of a run: the responses that its clients received, in order, and the final contents of the logs. These
-// types are plain data. check-history.ts validates a history against Kafka's guarantees.
+// The history of a run: the requests and responses that its clients observed, in order, and the final contents of the
+// logs. These types are plain data. check-history.ts validates a history against Kafka's guarantees.
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
 
@@ -26,7 +26,7 @@ export type HistoryEvent =
         readonly startMs?: number;
         /** The record's offset. Null with acks=0, or if the broker reported a duplicate without the original offset. */
         readonly offset: number | null;
-        /** The broker that responded, or null if the client library does not report it. */
+        /** The broker that responded, or null if the client does not report it. */
         readonly leader: number | null;
         readonly key?: string;
       })
@@ -158,7 +158,7 @@ export type IsrSnapshot = TopicPartition & {
   readonly leader: number;
   /** The partition's leader epoch. Absent if the run did not capture it. */
   readonly leaderEpoch?: number;
-  /** The ISR plus the eligible leader replicas (KIP-966), if any. */
+  /** The ISR. If the run captured the eligible leader replicas (KIP-966), they are included too. */
   readonly inSyncReplicas: readonly number[];
   /**
    * The eligible leader replicas among `inSyncReplicas`. They are not in the real ISR, and may be offline. Absent if
@@ -239,8 +239,8 @@ export type HistoryCounts = {
   readonly acknowledged: number;
   readonly failed: number;
   /**
-   * Acknowledged records that are missing from the final log, by the producer's acks setting. This includes losses that
-   * Kafka permits.
+   * Acknowledged records that are missing from the final log, by the producer's acks setting (`leader` is acks=1). This
+   * includes losses that Kafka permits, but not records that retention or compaction may have removed.
    */
   readonly lost: { readonly all: number; readonly leader: number };
   /**

@@ -71,9 +71,9 @@ function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: re
 /**
  * Whether every broker that is known to have held the record has lost it.
  *
- * The holders start as the ISR at the time of the write. A replica that joins the ISR under a leader that is a holder
- * becomes one too. A broker stops being a holder when it loses its unsynced data or its replica is reassigned. If the
- * ISR history has gaps (`areComplete` is false), leaving the ISR also counts.
+ * The holders start as the ISR at the time of the write. While the leader is a holder, replicas that join the ISR
+ * become holders too. A broker stops being a holder when it loses its unsynced data or its replica is reassigned. If
+ * the ISR history has gaps (`areComplete` is false), a broker that leaves the ISR also stops being a holder.
  */
 function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(isrAtWrite.inSyncReplicas);

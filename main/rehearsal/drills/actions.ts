@@ -1,4 +1,4 @@
-// Performs one step of a drill on the cluster or the clients, and returns a short description of the result.
+// Performs drill actions on the cluster and the clients. Also creates a drill's topics and starts its clients.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -15,7 +15,7 @@ import { disturbProgram } from './disturb-step.ts';
 
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
-/** Actions that do not wait for a condition or a duration. */
+/** The actions that `performAction` handles. Some of them, such as `disturb`, can take a long time. */
 export type ImmediateAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
 export type ActionContext = {
@@ -187,8 +187,9 @@ async function actOnCopier(
 }
 
 /**
- * Creates the drill's topics and returns their ids, keyed by their names in the drill file. `onMade` receives each id
- * immediately, so that the caller knows about a created topic even if creating a later one fails.
+ * Creates the drill's topics, except those marked as existing, and returns their ids by their names in the drill file.
+ * `onMade` receives each id immediately, so that the caller knows about a created topic even if creating a later one
+ * fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,

@@ -37,7 +37,7 @@ export class QuotaChangeTracker {
     this.#changes.write([...this.#without(clientId), { clientId, before, given: [...given, bytesPerSecond] }]);
   }
 
-  /** Restores all quotas at the end of a run. */
+  /** Restores the quotas that the drill changed. Call it at the end of a run. */
   restore(client: ClusterClient): Promise<void> {
     return this.#restore(client, () => Promise.resolve(true));
   }

@@ -1,10 +1,10 @@
-// Records the changes of the cluster view during a run, so that the UI can replay the view for any point in time.
+// Records the changes of the cluster view during a run, up to a size limit, so that the UI can replay the run.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * Events that arrive later than this are ignored when a view change is timestamped. They probably come from a broker
+ * An event that is delayed by more than this is not used to timestamp a view change. It probably comes from a broker
  * that was unreachable, and would date the change too early.
  */
 const telemetryMsMax = 400;
@@ -32,8 +32,8 @@ export class ClusterRecording {
   }
 
   /**
-   * Estimates when a view change happened from the timestamps of its events, because telemetry arrives up to 100 ms
-   * late. The result is never earlier than that of the previous change.
+   * Estimates when a view change happened from the timestamps of its events, because telemetry arrives with a delay.
+   * The result is never earlier than that of the previous change.
    */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;

@@ -35,8 +35,8 @@ export function rotateReplicas(brokerIds: readonly number[], partition: number):
 }
 
 /**
- * Creates a topic and returns its id. If `replicas` is null, the controller assigns the replicas. Throws ClusterError
- * on any failure, including when the topic already exists.
+ * Creates a topic and returns its id. If `replicas` is null, the controller assigns the replicas. Throws if the topic
+ * cannot be created, including when it already exists.
  */
 export async function createTopic(
   client: ClusterClient,

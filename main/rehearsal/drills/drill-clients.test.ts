@@ -41,7 +41,7 @@ async function start(topicNames: readonly string[]) {
   return { world, clients };
 }
 
-test('a copier stops although it cannot write to its output topic', async () => {
+test('a copier can be stopped while its output topic is missing', async () => {
   const { world, clients } = await start(['orders']);
   clients.startCopier('ledger');
   await world.runUntil(() => clients.marks.some(({ text }) => text.startsWith('Produce: ')), 20_000);

@@ -14,7 +14,10 @@ import type { DrillPlan } from './drill-plan.ts';
 import { TopicOffsets } from './topic-offsets.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
-/** A timeline mark that repeats within this time is not added again. The earlier mark's count is increased instead. */
+/**
+ * If a client repeats a timeline event within this time, the count of the earlier event is increased instead of adding
+ * a new one.
+ */
 const sameMarkMs = 1000;
 const marksMax = 2000;
 const producerCloseMs = 35_000;
@@ -34,7 +37,7 @@ export class DrillClients {
   readonly #marks: ClientTimelineEvent[] = [];
   readonly #offsets = new TopicOffsets();
   #marksTaken = 0;
-  /** The indexes of timeline marks whose repeat count has increased since they were last published. */
+  /** The indexes of timeline events whose repeat count has increased since they were last published. */
   readonly #updatedMarks = new Set<number>();
 
   constructor(plan: DrillPlan, world: DrillEnvironment, seed: number, originMs: number) {
@@ -49,7 +52,7 @@ export class DrillClients {
   }
 
   /**
-   * Returns the timeline marks that are new or whose count has increased since the last call. See `mergeClientMarks`.
+   * Returns the timeline events that are new or whose count has increased since the last call. See `mergeClientMarks`.
    */
   newMarks(): readonly ClientTimelineEvent[] {
     const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
@@ -156,7 +159,10 @@ export class DrillClients {
     await Promise.all([...this.programs.values()].map((each) => each.stop()));
   }
 
-  /** Starts counting rebalances. Called before each step that affects the cluster or a group. */
+  /**
+   * Starts counting each group's rebalances, so that those of its initial formation are left out. Repeated calls have
+   * no further effect on a group.
+   */
   countRebalances(): void {
     for (const group of this.groups.values()) group.markFormed();
   }
@@ -177,7 +183,10 @@ export class DrillClients {
     group?.setWork(group.plan.workPerRecordMs);
   }
 
-  /** Undoes all faults injected into the groups, so that they can finish reading. */
+  /**
+   * Clears slow processing, poison records and hung members in all groups, so that they can finish reading. Stopped or
+   * crashed members are not replaced.
+   */
   async recover(): Promise<void> {
     for (const [name, group] of this.groups) {
       this.rollBack(name);
@@ -246,7 +255,7 @@ export class DrillClients {
     ]);
   }
 
-  /** Adds a mark to the timeline lane of `mark.client`. */
+  /** Adds an event to the drill's timeline, in the row of `mark.client`. */
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
     const atMs = Math.round(mark.atMs - this.#originMs);
     for (let index = this.#marks.length - 1; index >= Math.max(0, this.#marks.length - 20); index--) {

@@ -110,8 +110,8 @@ function severalFields({ name, aliases }: AvroField, path: Path): Incompatibilit
 }
 
 /**
- * Reports a mismatch unless the writer type's name matches the reader type's name or one of its aliases. Names are
- * compared without their namespaces, and aliases with them.
+ * Reports a mismatch unless the writer type's name matches the reader type's name or one of its aliases. The name
+ * comparison ignores namespaces, but an alias must match the full name.
  */
 function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];

@@ -65,7 +65,7 @@ test('accepts an invalid default in a previously registered schema', () => {
   expect(parse(text, false).canonical).toBe(text);
 });
 
-test('accepts hyphenated namespaces and non-ASCII letters only in stored schemas, and never accepts a hyphen in a field name', () => {
+test('only stored schemas may have hyphenated namespaces and non-ASCII names, and no schema may have a hyphenated field name', () => {
   const text = '{"type":"record","name":"Größe","namespace":"com.my-shop","fields":[{"name":"größe","type":"int"}]}';
   expect(parse(text, false).canonical).toBe(text);
   expect(() => parse(text)).toThrow(InvalidSchema);

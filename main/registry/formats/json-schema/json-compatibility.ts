@@ -1,6 +1,6 @@
-// Checks that a reader's JSON Schema accepts every value that a writer's schema allows, keyword by keyword, as
-// Confluent's registry does. Adding a property to an object that allowed additional properties is incompatible, because
-// old data may already have that property with any value. Pure.
+// Checks whether a reader's JSON Schema is compatible with a writer's schema, keyword by keyword, as Confluent's
+// registry does. Under the default policy, adding a property to an object that allowed additional properties is usually
+// incompatible, because old data may already have that property with any value. Pure.
 
 import {
   findIncompatiblePatternChange,
@@ -67,8 +67,8 @@ class CompatibilityMemo {
   }
 
   /**
-   * Rechecks the pairs that are still assumed compatible until no result changes. Returns true if any result changed,
-   * in which case the caller must repeat its comparison.
+   * Rechecks the pairs that are still assumed compatible until no result changes. Returns true if the caller must
+   * repeat its comparison, because a pair proved incompatible or more pairs were found.
    */
   settle(): boolean {
     let hasChanged = false;

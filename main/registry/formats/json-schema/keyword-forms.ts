@@ -74,7 +74,7 @@ const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRul
   },
 };
 
-/** Keywords whose subschemas do not affect compatibility but must still be valid. */
+/** Keywords whose subschemas must be valid, although a compatibility check may never visit them. */
 const validatedOnlyKeywords: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],
@@ -89,7 +89,7 @@ export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
 }
 
 /**
- * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks do not visit, so that
+ * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks may not visit, so that
  * they can be validated too.
  */
 export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): readonly Json[] {

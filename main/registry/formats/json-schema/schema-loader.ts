@@ -63,7 +63,7 @@ export class JsonSchemaLoader {
   readonly #documents: JsonSchemaRefResolver;
   readonly #draft: JsonSchemaDraft;
   readonly #isNew: boolean;
-  /** Subschemas that comparisons skip but that still need validating. */
+  /** Subschemas that must be validated even if they are not reachable from the root node. */
   readonly #validatedOnly: Subschema[] = [];
   /** The nodes built so far, keyed by their source JSON, so that a recursive schema resolves to the same node. */
   readonly #nodes = new Map<Json, SchemaNode>();
@@ -130,7 +130,7 @@ export class JsonSchemaLoader {
     if (json === true) return anything;
     if (json === false) return nothing;
     if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
-    // Validate only new schemas, so that stored ones remain readable.
+    // Apply the stricter keyword rules only to new schemas, so that stored ones remain readable.
     const validatedOnly = this.#isNew ? validateKeywords(json, this.#draft) : [];
     this.#validatedOnly.push(...validatedOnly.map((each) => this.#subschema({ ...location, json: each })));
     const reference = json.get('$ref');
@@ -147,7 +147,7 @@ export class JsonSchemaLoader {
     return parts.length === 1 ? only : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
   }
 
-  /** Builds one node for each independent group of keywords. */
+  /** Builds the nodes for a schema's constraints: for example, one for `type` and one for `enum`. */
   #parts(given: JsonLocation & { readonly json: JsonObject }): SchemaNode[] {
     const json = this.#isModern ? normalizeModernKeywords(given.json) : withoutKeys(given.json, modernKeywords);
     const location = { ...given, json };

@@ -17,7 +17,10 @@ export type SchemaNode =
 /** A nested schema. Its node is built lazily, because schemas can be recursive. */
 export type Subschema = {
   readonly node: () => SchemaNode;
-  /** The source text, which is used to detect duplicate alternatives. */
+  /**
+   * The text by which duplicate or unchanged alternatives are recognized. It is the subschema's JSON, or a placeholder
+   * for a generated node.
+   */
   readonly text: string;
   readonly hasDefault: boolean;
   /**
@@ -47,8 +50,8 @@ export type ObjectNode = {
   readonly required: ReadonlySet<string>;
   readonly rest: AdditionalConstraint;
   /**
-   * The `dependencies` keyword. For each property, it gives what must hold if the property is present: either further
-   * required properties, or a schema that the whole object must match.
+   * The `dependencies`, `dependentRequired` and `dependentSchemas` keywords. Each entry applies when its property is
+   * present, and holds either further required properties or a schema that the whole object must match.
    */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
   readonly limits: KeywordLimits;

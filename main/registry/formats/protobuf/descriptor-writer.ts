@@ -157,8 +157,8 @@ function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
 }
 
 /**
- * Converts field or enum number ranges to a descriptor's form. Pass 1 as `beyond` for a message, whose range ends are
- * exclusive, and 0 for an enum, whose range ends are inclusive.
+ * Converts field or enum number ranges to a descriptor's form. `beyond` is added to each range's end. Pass 1 for a
+ * message, because its ranges have exclusive ends. Pass 0 for an enum.
  */
 function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {

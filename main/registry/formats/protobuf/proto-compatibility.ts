@@ -146,8 +146,8 @@ class Comparison {
   }
 
   /**
-   * Compares the message types of two fields if either type is imported. Types that the file itself defines are
-   * compared by `types`.
+   * Compares the message types of two fields if either type is imported. The `types` method compares the messages that
+   * the file itself defines.
    */
   #compareImported(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;

@@ -108,7 +108,7 @@ function normalNumbers(reserved: readonly NumberRanges[]): readonly NumberRanges
   return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
 }
 
-/** Returns the sort key of a `reserved` entry. Reserved names sort after reserved numbers. */
+/** Returns the sort key of a number, a range or a reserved name. Names sort last. */
 function startOf(each: NumberRanges[number]): number {
   return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
 }

@@ -18,7 +18,7 @@ export type HttpServerOptions = {
   readonly port: number;
   /** If set, the server uses HTTPS. */
   readonly tls?: ServerOptions | null;
-  /** If set, called with each request's Authorization header. It rejects the request by throwing. */
+  /** If set, authenticates a request by its Authorization header. It rejects the request by throwing. */
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
 

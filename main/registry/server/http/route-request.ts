@@ -72,7 +72,7 @@ export class RouteRequest {
 
   #count(name: string): number | null {
     const given = this.text(name);
-    // A negative value is ignored, so `limit=-1` means no limit, as in Confluent's registry.
+    // Ignore a negative value, so that `limit=-1` acts like an omitted limit, as in Confluent's registry.
     if (given === '' || /^-\d+$/.test(given)) return null;
     if (/^\d+$/.test(given)) return Number(given);
     throw new RegistryError('notFound', `${name} must be a whole number, not "${given}"`);

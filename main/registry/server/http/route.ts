@@ -27,7 +27,7 @@ export class RawTextResponse {
   }
 }
 
-/** Returns the path parameters, or null if the route does not match. */
+/** Returns the path parameters, or null if the path does not match the route. */
 export function matchRouteParameters(route: Route, parts: readonly string[]): Map<string, string> | null {
   const expected = pathSegments(route.path);
   if (expected.length !== parts.length) return null;

@@ -34,7 +34,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
       method: 'GET',
       path: '/schemas',
       handle: (call) => {
-        // List only the default context if no prefix is given. /subjects differs: it then lists all contexts.
+        // Without a prefix, list only the default context. The /subjects endpoint, in contrast, lists all contexts.
         const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);

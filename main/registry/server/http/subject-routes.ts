@@ -27,8 +27,8 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
       path: '/subjects/{subject}/versions',
       handle: (call) => {
         const subject = subjectOf(call);
-        // Called only to throw "subject not found". An existing subject with no versions that match the filter returns
-        // an empty list instead.
+        // This call only throws if the subject does not exist. For a soft-deleted subject, it throws unless the request
+        // includes deleted versions.
         registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
         const isNegative = call.isSet('deletedAsNegative');
         const versions = state.versions(subject, isNegative ? 'all' : call.filter);

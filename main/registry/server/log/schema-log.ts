@@ -30,7 +30,7 @@ export type LoggedRecord = SerializedRegistryRecord & { readonly timestamp: numb
 export type SchemaLogStateMachine = {
   /** Receives records in log order. */
   apply(records: readonly LoggedRecord[]): void;
-  /** Discards all state, because the log is about to be replayed from the start. */
+  /** Discards all state. Called before the log is replayed from the start. */
   reset(): void;
 };
 
@@ -41,8 +41,8 @@ const retryMs = 50;
 const fetchBytesMax = 4 * 1024 * 1024;
 
 /**
- * Errors that mean that the broker no longer recognizes this producer's id or sequence. The batch was not appended, so
- * it is safe to retry with a new producer id.
+ * Errors indicating that the broker no longer recognizes this producer's id or sequence. The batch is retried with a
+ * new producer id.
  */
 const producerLost: readonly number[] = [
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -99,8 +99,8 @@ export class SchemaLog {
       this.#replay.apply(texts.map((text) => ({ ...text, timestamp })));
       this.#endOffset += records.length;
     } else {
-      // The batch did not land at the expected offset. Either another writer appended records, or the log lost its tail
-      // when all brokers failed at once. Rebuild the state from the log.
+      // The batch was not reported at the expected offset. For example, another writer appended records, or the log
+      // lost its tail when all brokers failed at once. Rebuild the state from the log.
       await this.#reload();
     }
   }

@@ -17,8 +17,8 @@ const replicasMax = 3;
 const cleanupPolicy = 'cleanup.policy';
 
 /**
- * Creates the `_schemas` topic if it is missing, and resolves once it has a leader. Throws ClusterError if the topic
- * cannot be used for schemas.
+ * Creates the `_schemas` topic if it is missing, and waits a limited time for it to have a leader. Throws ClusterError
+ * if the topic cannot be used for schemas.
  */
 export async function ensureSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
   await client.refresh([schemasTopic]);

@@ -72,8 +72,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // A schema that was registered without metadata inherited the previous version's. Search again with the latest
-    // version's metadata added.
+    // The schema may have inherited metadata when it was registered. If the request has none, search again with the
+    // latest version's metadata.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
@@ -221,8 +221,8 @@ export class SchemaRegistrationService {
 }
 
 /**
- * Completes a submitted schema. Fields that the client omitted are taken from the subject's latest version and its
- * config.
+ * Completes a submitted schema. An omitted text or metadata is taken from the subject's latest version, and the
+ * metadata from the config is merged in.
  */
 function withInheritedFields(
   sent: SubmittedSchema,

@@ -84,8 +84,10 @@ export class RegistryState {
   }
 
   /**
-   * Returns the existing subjects that `name` covers. A subject name covers only that subject. A context name such as
-   * `:.staging:` covers all subjects in the context, and null covers those in the default context.
+   * Returns the existing subjects that `name` selects:
+   * - A subject name selects that subject.
+   * - A context name, such as `:.staging:`, selects all subjects in the context.
+   * - Null selects all subjects in the default context.
    */
   subjectsUnder(name: string | null): readonly string[] {
     const { context, subject } = splitSubject(name ?? '');

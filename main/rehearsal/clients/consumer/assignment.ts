@@ -49,8 +49,8 @@ export class AssignmentState {
   }
 
   /**
-   * Saves the current fetch positions when the application polls. A poll implies that all records returned so far were
-   * processed.
+   * Saves the current fetch positions when the application polls. As in Kafka's auto-commit, the records returned so
+   * far then count as processed.
    */
   poll(): void {
     this.#polled = new Map(this.#positions);
@@ -67,7 +67,10 @@ export class AssignmentState {
     this.#set(this.#partitions.filter((partition) => partitions.includes(partition)));
   }
 
-  /** Replaces the assignment. Added partitions start at the group's committed offset. */
+  /**
+   * Replaces the assignment. An added partition starts at the group's committed offset, or according to
+   * auto.offset.reset if there is none.
+   */
   async assign(partitions: readonly number[]): Promise<void> {
     this.#pending = partitions;
     const added = partitions.filter((partition) => !this.#partitions.includes(partition));

@@ -1,5 +1,5 @@
 // The consumer side of the KIP-848 group protocol. The coordinator computes the assignment, and moves each member
-// towards it through heartbeats. Unlike in the classic protocol, members do not wait for each other.
+// towards it through heartbeats. Unlike in the classic protocol, there is no group-wide join phase.
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { partitionsText } from './member-marks.ts';

@@ -13,7 +13,7 @@ export type GroupMemberOptions = {
   readonly plan: GroupPlan;
   readonly groupId: string;
   readonly topic: string;
-  /** The member's name, such as `billing-1`, which also labels its timeline lane. */
+  /** The member's name, such as `billing-1`, which also labels its row in the drill's timeline. */
   readonly name: string;
   readonly history: HistoryEvent[];
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;

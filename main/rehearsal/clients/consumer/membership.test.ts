@@ -55,7 +55,7 @@ function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership
 }
 
 describe.each([ClassicMembership, ConsumerMembership])('$name', (Protocol) => {
-  test('starts reading its partitions after the first OffsetFetch fails', async () => {
+  test('a member starts reading its partitions even if the first OffsetFetch fails', async () => {
     const { broker, assignment, step } = memberOf(Protocol);
     broker.offsetFetchError = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
     await step();
@@ -65,7 +65,7 @@ describe.each([ClassicMembership, ConsumerMembership])('$name', (Protocol) => {
     expect([...assignment.positions]).toEqual([[0, 7]]);
   });
 
-  test('gets its partitions after a first attempt in which the broker did not know the topic yet', async () => {
+  test('a member gets its partitions even if the broker did not know the topic at first', async () => {
     const { broker, assignment, step } = memberOf(Protocol);
     broker.knowsTopic = false;
     await step();

@@ -16,8 +16,8 @@ export class PartitionQueue {
   producerEpoch = -1;
   nextSequence = 0;
   /**
-   * Set when it is unknown which sequence the broker expects next. The producer epoch is then bumped as soon as no
-   * batch is in flight.
+   * Set when it is unknown which sequence the broker expects next. The producer epoch is then bumped before the
+   * partition's next send, which waits until no batch is in flight.
    */
   needsNewEpoch = false;
 

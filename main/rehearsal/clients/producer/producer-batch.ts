@@ -20,7 +20,7 @@ export type SendOutcome =
       readonly type: 'failed';
       readonly topic: string;
       readonly partition: number;
-      /** Kafka's error name. */
+      /** Kafka's name for the error code, such as `MESSAGE_TOO_LARGE`. */
       readonly error: string;
       readonly message: string;
       /**

@@ -33,7 +33,7 @@ export class ProducerMetadata {
   #isRefreshing = false;
   #isStale = false;
   #refreshedMs = 0;
-  /** The number of consecutive refreshes that failed or changed nothing. It determines the backoff. */
+  /** The number of consecutive refreshes that failed or left stale metadata unchanged. It determines the backoff. */
   #unchangedRefreshes = 0;
   #nextMs = 0;
 
@@ -61,7 +61,7 @@ export class ProducerMetadata {
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
-  /** Marks the metadata as stale, because it names the wrong leader or none. */
+  /** Marks the metadata as stale, so that it is refreshed. For example, it may name the wrong leader or none. */
   noteStale(): void {
     this.#isStale = true;
   }
@@ -99,7 +99,8 @@ export class ProducerMetadata {
         this.#producerEpoch = response.producerEpoch;
       }
     } catch {
-      // No broker is reachable. The queued records wait until the request is retried after the backoff.
+      // The request failed, for example because no broker is reachable. The queued records wait until it is retried
+      // after the backoff.
     }
     this.#isInitializing = false;
     this.#scheduleNextRequest(this.#producerId >= 0, settings.retryBackoffMs);
@@ -118,7 +119,7 @@ export class ProducerMetadata {
       isDone = true;
       onRefreshed();
     } catch {
-      // No broker is reachable. Retry after the backoff.
+      // The refresh failed, for example because no broker is reachable. Retry after the backoff.
     }
     this.#isRefreshing = false;
     // Back off exponentially even after a successful refresh, because the metadata may still name the old leader

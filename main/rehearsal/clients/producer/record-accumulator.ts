@@ -48,8 +48,10 @@ export class RecordAccumulator {
   }
 
   /**
-   * Appends a record, and returns when the sender must next run. That is now if a batch is full, and after linger.ms if
-   * the record started a new batch. Returns null if the schedule is unchanged.
+   * Appends a record, and returns the time at which the sender must next run:
+   * - now, if a batch is full
+   * - after linger.ms, if the record started a new batch
+   * - null, if the schedule is unchanged
    */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },

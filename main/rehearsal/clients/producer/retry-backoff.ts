@@ -1,4 +1,5 @@
-// How long a producer waits before it tries again: `retry.backoff.ms`, doubled with each attempt (KIP-580), ±20 %.
+// The time that a producer waits before a retry. It starts at `retry.backoff.ms` and doubles with each attempt up to
+// `retry.backoff.max.ms` (KIP-580), with ±20 % jitter.
 
 import type { Random } from '../../../runtime/runtime.ts';
 import type { ProducerSettings } from '../producer-presets.ts';

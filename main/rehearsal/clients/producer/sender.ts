@@ -17,7 +17,7 @@ import { NodeReadinessTracker } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
 
-/** An event that a Kafka client would log. Emitted per batch, never per record. */
+/** An event that a Kafka client would log. Events concern a batch or a partition, never a single record. */
 export type ProducerEvent =
   | {
       readonly type: 'retry' | 'failed';
@@ -133,7 +133,7 @@ export class Sender {
     return this.#options.settings.enableIdempotence;
   }
 
-  /** Sends all due batches and schedules the next run. */
+  /** Expires old batches, sends the batches that are ready, and schedules the next run. */
   #run(): void {
     const nowMs = this.#nowMs;
     this.#expire(nowMs);
@@ -329,8 +329,8 @@ export class Sender {
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && producerSequenceErrorCodes.has(errorCode);
-    // A sequence error on the oldest unacknowledged batch cannot be fixed by a retry, so bump the producer epoch. On a
-    // later batch, it means only that an earlier batch must be retried first.
+    // Resending cannot fix a sequence error on the oldest unacknowledged batch, so bump the producer epoch. On a later
+    // batch, the error means only that an earlier batch must be retried first.
     if (isSequenceError && queue.unacknowledged[0] === batch) queue.needsNewEpoch = true;
     const canRetry =
       !this.#isClosed &&
