@@ -119,8 +119,7 @@ describe('client telemetry', () => {
       'org.apache.kafka.consumer.',
       'org.apache.kafka.producer.',
     ]);
-    // A repeated GetTelemetrySubscriptions is throttled until the push interval has passed or the subscriptions have
-    // changed.
+    // An early repeat of GetTelemetrySubscriptions is throttled. Changing the subscriptions lifts the throttle.
     expect((await get(cluster, subscribed.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     await subscribe(cluster, 'other', { metrics: '*', match: null });
     const resubscribed = await get(cluster, subscribed.clientInstanceId);

@@ -37,9 +37,7 @@ export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 /** The compression type ids of zstd, lz4, gzip and snappy, in Kafka's order of preference. */
 const acceptedCompressionTypes = [4, 3, 1, 2];
 const instancesMax = 16_384;
-/**
- * A client instance is forgotten after being inactive for this long or for three push intervals, whichever is longer.
- */
+/** An inactive client instance expires after this long or after three push intervals, whichever is longer. */
 const inactiveMsMax = 60_000;
 const expiryCheckIntervalMs = 10_000;
 
@@ -164,8 +162,8 @@ export class ClientMetrics {
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
-    // The first push after GetTelemetrySubscriptions is never throttled, because clients send it after a random delay
-    // of 0.5 to 1.5 push intervals.
+    // Do not throttle the first push after the client fetched its subscription, because clients send that push after a
+    // random delay of 0.5 to 1.5 push intervals.
     const isDue = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
     if (isDue) instance.lastPushMs = nowMs;
     if (!isDue && !request.terminating) {

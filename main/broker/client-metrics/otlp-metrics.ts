@@ -1,6 +1,6 @@
 // Decodes the metrics that clients push (KIP-714): an OpenTelemetry MetricsData message
 // (opentelemetry/proto/metrics/v1). Reads sums and gauges, which are what Kafka's clients send, and skips histograms
-// and summaries. Throws MalformedProtobufError.
+// and summaries. Malformed input throws MalformedProtobufError.
 
 import { MalformedProtobufError, readProtobufFields, type ProtobufField } from './protobuf-reader.ts';
 

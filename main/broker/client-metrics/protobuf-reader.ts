@@ -1,5 +1,5 @@
-// A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobufError for truncated input or an
-// unsupported wire type.
+// A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobufError for input that it cannot
+// parse, such as a truncated message.
 
 import { readVarint64 } from '../../core/base-128.ts';
 

@@ -19,7 +19,7 @@ type Series = {
 type Client = { readonly clientId: string; readonly series: Map<string, Series> };
 
 export class PushedMetrics {
-  /** The stored metrics of each client, keyed by client instance id, least recently active first. */
+  /** The stored metrics of each client, keyed by client instance id and ordered by last push, oldest first. */
   readonly #clients = new Map<string, Client>();
 
   add(clientInstanceId: string, clientId: string, points: readonly MetricPoint[]): void {

@@ -1,5 +1,5 @@
-// Pure decision functions for CreateAcls and DeleteAcls (KIP-11, KIP-290). Each creation and each filter succeeds or
-// fails independently, with Kafka's error messages. The ACLs are enforced in main/broker/access.
+// Pure decision functions for CreateAcls and DeleteAcls (KIP-11, KIP-290). Each creation and each filter is validated
+// separately, with Kafka's error messages. The ACLs are enforced in main/broker/access.
 
 import {
   aclKey,

@@ -1,9 +1,9 @@
-// Fences brokers whose session has expired. A broker is removed from its partitions in steps of 1,000 partitions,
+// Fences brokers whose session has expired. A broker with more than 1,000 partitions is removed from them in steps,
 // because one large step would block every other controller request.
 //
-// The partitions that the broker leads come first, so that their new leaders are committed before the other ISRs
-// change. The fencing record is written last. After a controller failover midway, the broker is therefore still
-// unfenced, and the new controller starts over when the session expires again.
+// The partitions that the broker leads come first, so that they get new leaders as early as possible. The fencing
+// record is written last. If the controller fails over midway, the broker is therefore still unfenced, and the new
+// controller starts over when the session expires again.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -42,8 +42,8 @@ export type BrokerFencingQueueOptions = {
 export class BrokerFencingQueue {
   readonly #options: BrokerFencingQueueOptions;
   /**
-   * The ids of the brokers waiting to be fenced. They are processed one at a time, so that each step sees the partition
-   * changes made for earlier brokers.
+   * The ids of the brokers to fence, starting with the one in progress. They are processed one at a time, so that each
+   * step sees the partition changes made for earlier brokers.
    */
   readonly #brokers: number[] = [];
   #remaining: BrokerPartitions | null = null;

@@ -7,11 +7,11 @@ export type BrokerHeartbeatState = {
    */
   lastContactMs: number | null;
   isFenced: boolean;
-  /** The metadata offset that the broker last reported. */
+  /** The metadata offset that the broker last reported, or -1 before its first heartbeat. */
   metadataOffset: number;
   /**
    * During a controlled shutdown, the metadata offset that all active brokers must have read before this broker may
-   * stop. Null if the broker is not in controlled shutdown.
+   * stop. Null until this controller has seen the broker's shutdown request.
    */
   controlledShutdownOffset: number | null;
 };
@@ -115,10 +115,7 @@ export class BrokerHeartbeats {
     return ids;
   }
 
-  /**
-   * The earliest time at which a session expires without a further heartbeat, or null if no unfenced broker has a
-   * session.
-   */
+  /** The earliest session expiry among the unfenced brokers, or null if none of them has a session. */
   get deadlineMs(): number | null {
     let deadline: number | null = null;
     for (const contact of this.#brokers.values()) {
@@ -130,8 +127,8 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Restarts the sessions of unfenced brokers. Called after the controller's own process has stalled, so that healthy
-   * brokers are not fenced for heartbeats that the controller could not read.
+   * Extends the existing sessions of unfenced brokers. Called after the controller's own process has stalled, so that
+   * healthy brokers are not fenced for heartbeats that the controller could not read.
    */
   renewAll(nowMs: number): void {
     for (const contact of this.#brokers.values()) {

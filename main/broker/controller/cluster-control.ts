@@ -1,6 +1,6 @@
-// The controller's decisions about brokers and controllers: registration, heartbeats, fencing and controlled shutdown.
-// The functions are pure, except that they read heartbeat times, which are kept in memory rather than in the metadata
-// log.
+// The controller's decisions about brokers and controllers, such as registration, heartbeats, fencing, controlled
+// shutdown and log directory assignment. The functions change no state. Besides the metadata image, they read the
+// controller's in-memory heartbeat state.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -282,8 +282,8 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
 }
 
 /**
- * Returns the records for the log directory changes that a heartbeat reports. Replicas in a newly offline directory
- * leave their ISRs. Cordoning a directory only updates the broker's registration.
+ * Returns the records for the log directory changes that a heartbeat reports. Replicas in a newly offline directory are
+ * treated as failed. Cordoning a directory only updates the broker's registration.
  */
 function directoryChanges(
   view: ControllerView,
@@ -347,7 +347,7 @@ export function assignReplicasToDirs(
       })),
     })),
   }));
-  // A replica assigned to a directory that is already offline must not lead or stay in the ISR.
+  // Treat a replica as failed if it is assigned to a directory that is already offline.
   if (toOffline.size > 0) {
     const offline = filterPartitions(view, (partition) => toOffline.has(partition));
     records.push(...generateLeaderAndIsrUpdates(view, { removed: request.brokerId }, offline));

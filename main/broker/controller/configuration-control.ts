@@ -96,8 +96,8 @@ function changeRecords(
     records.push(configRecord(resource, name, value));
     if (name === minInSync) changesMinInSync = true;
   }
-  // Clear the eligible leader replicas (ELR) when min.insync.replicas changes. The ELR was computed for the old value
-  // and may be unsafe with the new one.
+  // Clear the eligible leader replicas (ELR) when min.insync.replicas is written. The ELR was computed for the old
+  // value and may be unsafe with the new one.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
   if (clearsElr) records.push(...clearElrRecords(view, resource.name));
@@ -471,7 +471,9 @@ function currentConfigValue(view: ControllerView, resource: ConfigResource, defi
   return resolveInheritedConfigValue(definition, view.settings.layers(view.image)) ?? '';
 }
 
-/** Handles the legacy AlterConfigs API, which removes every config that the request does not list. */
+/**
+ * Handles the legacy AlterConfigs API. For each resource in the request, it removes the configs that the request omits.
+ */
 export function alterConfigs(
   view: ControllerView,
   request: AlterConfigsRequest,

@@ -1,6 +1,5 @@
-// The table of APIs that the active controller serves. Each entry has a decision function and builds the response for a
-// request that fails as a whole. The controller listener's routes, Envelope handling and broker-side forwarding are all
-// derived from this table.
+// The table of metadata APIs that the active controller serves. Each entry serves one API and can build its error
+// response. The controller listener's routes, Envelope handling and broker-side forwarding are derived from this table.
 
 import type { QuotaClient } from '../metadata/client-quota-limits.ts';
 import type { ConfigResource } from '../metadata/settings-image.ts';

@@ -1,6 +1,6 @@
-// Turns committed metadata changes into events for the journal, which is the cluster's event history. Only the active
-// controller does this, so each change appears once. Each event names its cause: for example, a leader election points
-// to the fencing of the previous leader.
+// Turns committed broker, config, topic and partition changes into events for the journal, which is the cluster's event
+// history. Only the controller that wrote a change reports it, so no change appears twice. Each event names its cause:
+// for example, a leader election may point to the fencing of the previous leader.
 
 import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
 import { hiddenSecretPlaceholder, isSecretSetting } from '../../core/secret-settings.ts';

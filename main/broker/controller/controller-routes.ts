@@ -76,7 +76,10 @@ type EnvelopedRequest = {
   readonly request: unknown;
 };
 
-/** Decodes the request inside an Envelope. Returns null if it is malformed or its API or version is unsupported. */
+/**
+ * Decodes the request inside an Envelope. Returns null if the request is malformed, or if its API or version is
+ * unknown.
+ */
 function decodeEnvelopedRequest(envelope: EnvelopeRequest): EnvelopedRequest | null {
   const reader = new WireReader(envelope.requestData);
   try {

@@ -53,7 +53,7 @@ export type ControllerView = {
   readonly kraftVersion: number;
   /** Returns Kafka's error message if kraft.version cannot be raised to this level, or null if it can. */
   readonly kraftUpgradeRefusal: (version: number) => string | null;
-  /** Charges partition creations or deletions to the client's mutation quota. Throws if the quota is exhausted. */
+  /** Charges partition creations or deletions to the client's mutation quota. May throw THROTTLING_QUOTA_EXCEEDED. */
   readonly useMutations?: (count: number) => void;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax?: number;
@@ -66,7 +66,7 @@ export type ControllerResult<Response> = {
   readonly kraftVersion?: number | null;
 };
 
-/** The error code and message for one item of a response, such as a topic or a partition. */
+/** A Kafka error code and message, usually for one item of a request, such as a topic or a partition. */
 export type RequestItemError = { readonly errorCode: number; readonly errorMessage: string | null };
 
 export const noError: RequestItemError = { errorCode: ErrorCode.NONE, errorMessage: null };
@@ -87,7 +87,10 @@ export function captureItemError(action: () => void): RequestItemError {
   }
 }
 
-/** The maximum number of records that one user request may generate, as in Kafka. They must fit in a single batch. */
+/**
+ * The record limit that `checkRecordLimit` enforces for one user request, as in Kafka. A request's records must fit in
+ * a single batch.
+ */
 export const recordsPerRequestMax = 10_000;
 
 /**

@@ -76,7 +76,7 @@ class Controller {
 }
 
 describe('CreateDelegationToken', () => {
-  it('makes the requester the owner, and limits the lifetime to the requested or the configured maximum', () => {
+  it("makes the requester the owner, and caps the token's lifetime", () => {
     const controller = new Controller();
     const { tokenId, hmac, ...made } = controller.create(alice, { renewers: renewedBy('bob'), maxLifetimeMs: hourMs });
     expect(made).toMatchObject({
@@ -105,7 +105,7 @@ describe('CreateDelegationToken', () => {
     });
   });
 
-  it('reports owner and requester separately from version 3 on', () => {
+  it('reports the requester separately from the owner in version 3, but not in version 2', () => {
     const forBob = { ownerPrincipalType: 'User', ownerPrincipalName: 'bob' };
     const controller = new Controller();
     expect(controller.create(alice, forBob)).toMatchObject({
@@ -182,7 +182,7 @@ describe('rejected token requests', () => {
       { ...alice, isByToken: true },
       ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
     ],
-  ])('rejects all token APIs %s', (_when, controller, client, code) => {
+  ])('rejects create, renew and expire requests %s', (_when, controller, client, code) => {
     expect(codes(controller, client)).toEqual([code, code, code]);
     expect(controller.image.delegationTokens.size).toBe(0);
   });

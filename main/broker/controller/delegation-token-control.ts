@@ -142,8 +142,8 @@ export function removeExpiredTokens({ image, wallMs }: ControllerView): Metadata
 }
 
 /**
- * Finds the token to renew or expire by its HMAC. Returns an error code if the client may not use the token APIs,
- * tokens are not enabled, or no token matches.
+ * Finds the token to renew or expire by its HMAC. Returns an error code instead if the request cannot proceed, for
+ * example because tokens are disabled or no token matches.
  */
 function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): DelegationTokenRecord | number {
   if (!mayUseTokenApis(client)) return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;

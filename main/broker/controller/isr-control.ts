@@ -73,8 +73,8 @@ function alterOne(
     records.push(record);
     after = applyPartitionChangeRecord(partition, record.value);
     const { leader } = record.value;
-    // The ISR change completed a reassignment that moved leadership to another broker. Return NEW_LEADER_ELECTED, so
-    // that the former leader waits for new metadata.
+    // If the change moved leadership away, typically by completing a reassignment, return NEW_LEADER_ELECTED. The
+    // former leader then waits for new metadata.
     if (leader !== leaderUnchanged && leader !== brokerId) return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
   }
   return {

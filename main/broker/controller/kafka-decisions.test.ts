@@ -1,5 +1,5 @@
-// Replays metadata logs recorded from Apache Kafka. For each broker lifecycle event, this controller must generate the
-// same records from the same image.
+// Replays metadata logs recorded from Apache Kafka, and compares Kafka's records for broker lifecycle events with those
+// that this controller generates from the same image.
 
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';

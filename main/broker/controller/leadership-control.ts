@@ -1,5 +1,5 @@
-// Pure decision functions that update leaders and ISRs when a broker fails or returns, and that run requested
-// elections.
+// Pure decision functions for leader elections, whether caused by a change in broker availability, an ElectLeaders
+// request or a periodic task.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -25,19 +25,22 @@ import { buildPartitionChangeRecord, type ElectionStrategy, type PartitionChange
 
 /** A change in broker availability. Each field is a broker id. */
 export type BrokerAvailabilityChange = {
-  /** A broker that must give up its leaderships and leave every ISR. */
+  /** A broker whose replicas can no longer lead or stay in sync, for example because it is being fenced. */
   readonly removed?: number;
   /**
    * A broker that is being unfenced. It may be elected leader, although the metadata image still shows it as fenced.
    */
   readonly added?: number;
-  /** A broker that may have lost data. It must leave every ISR and every set of eligible leader replicas (ELR). */
+  /**
+   * A broker that may have lost data. It is treated like `removed`, and is also dropped from the eligible leader
+   * replicas (ELR).
+   */
   readonly uncleanShutdown?: number;
 };
 
 /**
- * The topic configs that affect elections. Config lookups are slow, so callers read these once per topic rather than
- * once per partition.
+ * The topic configs that affect elections. Config lookups are slow, so read these once per topic when changing many
+ * partitions.
  */
 export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: ElectionStrategy };
 
@@ -199,7 +202,10 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
     : refusal(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, 'The preferred leader was not available.');
 }
 
-/** Moves leadership back to each preferred leader that is in sync (`auto.leader.rebalance.enable`). */
+/**
+ * Moves leadership back to preferred leaders that are in sync (`auto.leader.rebalance.enable`). Returns at most
+ * `recordsPerPeriodicTaskMax` records per call.
+ */
 export function balanceLeaders(view: ControllerView): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {
@@ -214,7 +220,10 @@ export function balanceLeaders(view: ControllerView): MetadataRecord[] {
   return records;
 }
 
-/** Elects leaders from outside the ISR for offline partitions of topics that allow it. */
+/**
+ * Elects leaders for offline partitions whose topic allows unclean elections. Returns at most
+ * `recordsPerPeriodicTaskMax` records per call.
+ */
 export function electUncleanLeaders(view: ControllerView): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {

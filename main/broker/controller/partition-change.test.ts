@@ -70,7 +70,7 @@ describe('leader election', () => {
   });
 });
 
-describe('eligible leader replicas', () => {
+describe('eligible leader replicas (ELR)', () => {
   it('include replicas that leave the ISR when it falls below min.insync.replicas', () => {
     expect(after(partition(), [1, 2], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
     const now = after(partition({ inSyncReplicas: [1, 2] }), [1], { inSyncReplicas: [1] });
@@ -90,7 +90,7 @@ describe('eligible leader replicas', () => {
     expect(up?.lastKnownEligibleLeaders).toEqual([]);
   });
 
-  it('are cleared when the new leader alone satisfies min.insync.replicas', () => {
+  it('are cleared after an election when min.insync.replicas is 1', () => {
     const down = partition({ leader: -1, inSyncReplicas: [], eligibleLeaderReplicas: [1, 2] });
     const up = after(down, [2], { minInSyncReplicas: 1 });
     expect(up).toMatchObject({ leader: 2, inSyncReplicas: [2], eligibleLeaderReplicas: [] });
@@ -108,13 +108,13 @@ describe('eligible leader replicas', () => {
     });
   });
 
-  it('when there are none, only the last known leader can be elected', () => {
+  it('with an empty ISR and ELR, only the last known leader is elected', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
-  it('when a leaderless partition loses its last ISR member, that member is stored as the last known leader', () => {
+  it('the last ISR member of a leaderless partition is stored as the last known leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
     const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('completes while an unmoved replica is down, provided that the ISR does not shrink below min.insync.replicas', () => {
+  it('completes despite an offline replica that is not being moved, unless the ISR would shrink below min.insync.replicas', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

@@ -12,7 +12,8 @@ import {
 
 /**
  * The type of a leader election:
- * - `online`: keep the current leader if possible. Otherwise try the ISR, the ELR, and then the last known leader.
+ * - `online`: keep the current leader if possible. Otherwise elect from the ISR. If the ISR is empty, try the ELR and
+ *   then the last known leader.
  * - `preferred`: elect the first replica if it qualifies, otherwise behave like `online`.
  * - `unclean`: like `online`, but fall back to an out-of-sync replica, which may lose acknowledged records.
  */
@@ -96,7 +97,7 @@ export function buildElrRestoreRecord(
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
   // Restore the ELR only if the ISR is empty. Such a partition accepts no writes, so the ELR members still have all
-  // committed records. No other replica can be elected safely.
+  // committed records.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -135,8 +136,9 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * Normally the unmoved replicas may be out of sync. They must be in sync too if the reassignment lowers the replication
- * factor. Unlike in Kafka, they must also be in sync if completion would shrink the ISR below min.insync.replicas.
+ * In two cases, it waits until every remaining replica is in sync:
+ * - The reassignment lowers the replication factor.
+ * - Completing it would shrink the ISR below min.insync.replicas. Kafka does not wait in this case.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -216,8 +218,8 @@ function electionResult(options: PartitionChangeOptions, target: Target): Electi
 }
 
 /**
- * Returns the last known leader as a last resort, when both the ISR and the ELR are empty. It had the longest log when
- * it failed. Returns null if this fallback does not apply or that broker cannot lead now.
+ * Returns the last known leader if the ISR and the ELR are both empty and that broker can lead, otherwise null. This is
+ * a last resort and counts as an unclean election, because the broker may have lost data.
  */
 function lastKnownLeader(options: PartitionChangeOptions, target: Target): number | null {
   const [lastKnown, ...others] = options.partition.lastKnownEligibleLeaders;

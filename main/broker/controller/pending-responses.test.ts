@@ -36,7 +36,7 @@ describe('pending controller responses', () => {
     expect(responses.count).toBe(0);
   });
 
-  it('succeed if the next leader kept their records, and fail with NOT_CONTROLLER if it replaced them', () => {
+  it('succeed if the next leader kept their records, but fail with NOT_CONTROLLER if those records were overwritten', () => {
     const { outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(15, 3);

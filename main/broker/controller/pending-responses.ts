@@ -35,8 +35,8 @@ export class PendingResponses {
   }
 
   /**
-   * Settles the pending responses up to the end of a committed batch. A response fails if another leader replaced its
-   * records. Otherwise it is resolved, after its metadata change (if any) is passed to `onDone`.
+   * Settles the pending responses up to the end of a committed batch. A response is rejected if another leader replaced
+   * its records. Otherwise its metadata change, if any, is passed to `onDone`, and the response is resolved.
    */
   onCommit(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },

@@ -1,6 +1,6 @@
 // The active controller's periodic tasks: expiring broker sessions, rebalancing leaders, running unclean elections for
 // offline partitions, removing expired tokens, and writing the no-op records that show the quorum is still committing
-// (KIP-835). Each timer is set for an exact deadline.
+// (KIP-835).
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -14,10 +14,11 @@ const noOpLeadMs = 1;
 const continuationDelayMs = 10;
 
 export type PeriodicTaskCallbacks = {
-  /** `lateMs` is how long after its deadline the timer fired. */
+  /** Checks for expired broker sessions. `lateMs` is how long after its deadline the check runs. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // Like the two callbacks below, returns true if work remains. The callback then runs again after `continuationDelayMs`.
+  // `balanceLeaders`, `electUncleanLeaders` and `removeExpiredTokens` return true if work may remain. Such a task runs
+  // again after `continuationDelayMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;
@@ -105,8 +106,8 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // The fetches of idle Raft followers time out at each multiple of the idle interval (see `nextAlignedTickMs`).
-    // Write the no-op record just before that time, so that it needs no extra fetch response.
+    // Write the no-op record just before the pending fetches of idle Raft followers time out (see `nextAlignedTickMs`).
+    // One fetch response then serves both purposes, instead of two separate ones.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

@@ -78,7 +78,7 @@ describe('an idle cluster', () => {
 });
 
 describe('controller journal', () => {
-  it('hides the value when it records a password change', async () => {
+  it('hides the value of a changed password config', async () => {
     const { cluster } = await threeBrokers(8);
     const name = 'listener.name.ssl.ssl.keystore.password';
     const set = async (value: string): Promise<void> => {
@@ -100,7 +100,7 @@ describe('controller journal', () => {
 });
 
 describe('leader rebalance', () => {
-  it('continues without waiting for the next interval when one run cannot move all partitions', async () => {
+  it('moves leaders in batches of 1,000 without waiting a full interval between batches', async () => {
     const interval = { 'leader.imbalance.check.interval.seconds': '10' };
     const { cluster, create } = await threeBrokers(7, interval);
     const indexes = Array.from({ length: 2500 }, (_, partitionIndex) => partitionIndex);
@@ -126,7 +126,7 @@ describe('leader rebalance', () => {
 });
 
 describe('a broker that stops heartbeating', () => {
-  it('is fenced when its session expires, and its leaderships move in the same batch', async () => {
+  it('is fenced when its session expires, and the partitions that it led get new leaders', async () => {
     const { cluster, create, partition } = await threeBrokers(2, { 'broker.session.timeout.ms': '5000' });
     await create(topicRequest('orders', 6, 3));
     const ledByTwo = [...(cluster.loader.image.topics.byName.get('orders')?.partitions ?? [])].filter(
@@ -174,7 +174,7 @@ describe('a broker that stops heartbeating', () => {
     ]);
   });
 
-  it('has its leaderships moved and committed before it is removed from the other ISRs', async () => {
+  it('has its leader changes committed before it is removed from the ISRs in which it is a follower', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>
@@ -184,7 +184,7 @@ describe('a broker that stops heartbeating', () => {
     expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
 
-  it('is not fenced, and leaves no further ISRs, if its heartbeats resume during its removal', async () => {
+  it('stays unfenced and in its remaining ISRs if its heartbeats resume midway through fencing', async () => {
     const { cluster, create } = await threeBrokers(6);
     await create(topicRequest('orders', 3000, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(2)?.epoch ?? -1;
@@ -261,7 +261,7 @@ describe('a broker that stops heartbeating', () => {
 });
 
 describe('controlled shutdown', () => {
-  it('moves all leaderships before the broker may stop, and lets it register again immediately', async () => {
+  it('moves all leaderships before the broker stops, and lets the broker register again immediately', async () => {
     const { cluster, create, partition } = await threeBrokers(5);
     await create(topicRequest('orders', 6, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(3)?.epoch ?? -1;
@@ -319,7 +319,7 @@ describe('kraft.version', () => {
 });
 
 describe('controller requests', () => {
-  it('succeed if their records are committed after the controller has lost leadership', async () => {
+  it('still succeed if the controller loses leadership before their records are committed', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));

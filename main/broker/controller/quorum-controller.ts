@@ -74,7 +74,7 @@ export type QuorumControllerOptions = {
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
-  /** Terminates the process. Called when an assertion fails or a background task throws an unexpected error. */
+  /** Terminates the process after an unrecoverable error, such as a failed assertion in a decision. */
   readonly fatal: (error: unknown) => void;
 };
 
@@ -397,8 +397,8 @@ function heartbeatCause(request: BrokerHeartbeatRequest): string {
 }
 
 /**
- * Returns the first records that a newly active controller writes. In a new cluster, these are the bootstrap records.
- * If the previous controller left a metadata transaction open, a single record aborts it.
+ * Returns the records, if any, that a newly active controller writes first. In a new cluster, these are the bootstrap
+ * records. If the previous controller left a metadata transaction open, a single record aborts it.
  */
 function activationRecords(
   view: ControllerView,

@@ -30,7 +30,7 @@ describe('placeReplicas', () => {
     }
   });
 
-  it.each(seeds)('seed %i: spreads leaders evenly across racks of equal size', (seed) => {
+  it.each(seeds)('seed %i: spreads leaders over all brokers when the racks are of equal size', (seed) => {
     const random = seededRandom(seed, 'leaders');
     const placements = placeReplicas(brokers(6, 3), 60, 3, random);
     const leaders = new Map<number, number>();

@@ -20,8 +20,8 @@ function shuffle<T>(list: T[], random: Random): void {
 }
 
 /**
- * Hands out the brokers of one rack round-robin. A round places one partition: it returns each broker at most once, and
- * starts one position later than the previous round.
+ * Hands out a rack's fenced or unfenced brokers round-robin. Each round serves one partition and returns each broker at
+ * most once. Successive rounds start at successive brokers.
  */
 class BrokerRing {
   readonly #brokers: number[];
@@ -88,8 +88,8 @@ class RackRing {
 
   place(replicationFactor: number): number[] {
     const count = this.#racks.length;
-    // With N unfenced brokers, the round-robin assignments would repeat after N partitions. Reshuffle the racks and
-    // brokers at that point.
+    // With N unfenced brokers, reshuffle the racks and brokers after every N partitions, so that the same replica sets
+    // do not keep repeating.
     if (this.#round === this.#aliveCount && this.#aliveCount > 1) {
       shuffle(this.#racks, this.#random);
       for (const rack of this.#racks) {

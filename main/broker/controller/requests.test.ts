@@ -214,7 +214,7 @@ describe('CreatePartitions and DeleteTopics', () => {
     expect(results.map(({ errorCode }) => errorCode)).toEqual([ErrorCode.NONE, ErrorCode.POLICY_VIOLATION]);
   });
 
-  it('deletes a topic by id, and reports unknown and unspecified topics', () => {
+  it('deletes a topic by id, and rejects an unknown topic or an entry with neither name nor id', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a' });
     const topics = [
@@ -351,11 +351,14 @@ describe('IncrementalAlterConfigs', () => {
       'consumer.heartbeat.interval.ms must be less than or equal to group.consumer.max.heartbeat.interval.ms',
     ],
     [99, 'g', [['nope', 0, '1']], 42, 'Unknown resource type 99'],
-  ] as const)('resource type %i, name %s: changes %j return error code %i', (type, name, configs, code, message) => {
-    const cluster = new Cluster();
-    cluster.create({ name: 'a' });
-    expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
-  });
+  ] as const)(
+    'for resource type %i named "%s", the changes %j return error code %i',
+    (type, name, configs, code, message) => {
+      const cluster = new Cluster();
+      cluster.create({ name: 'a' });
+      expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
+    },
+  );
 
   it('clears the ELR when min.insync.replicas changes', () => {
     const cluster = new Cluster();

@@ -1,5 +1,5 @@
-// Pure decision functions for creating topics, deleting topics and adding partitions. Error messages match Kafka's,
-// because users and tools rely on them.
+// Pure decision functions for creating topics, deleting topics and adding partitions. Errors that Kafka also has use
+// Kafka's messages, because users and tools rely on them.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -80,7 +80,7 @@ export function createTopics(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, topics: results } };
 }
 
-/** Returns the total number of partitions that a CreateTopics request would create. */
+/** Returns the total number of partitions that a CreateTopics request specifies. */
 function countRequestedPartitions({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;
@@ -419,7 +419,10 @@ export function createPartitions(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, results } };
 }
 
-/** `earlierReplicas` is the number of replicas that the same request has already added to other topics. */
+/**
+ * Returns the records for one topic's new partitions. `earlierReplicas` is the number of replicas that the same request
+ * has already added to other topics.
+ */
 function addedPartitions(
   view: ControllerView,
   request: CreatePartitionsRequest['topics'][number],

@@ -46,7 +46,7 @@ export class InMemoryPartition {
   highWatermark = 0;
   /** Whether appends are committed as soon as they are written, as with a single replica. */
   commitsAtOnce = true;
-  /** The error code that appends fail with, or null if they succeed. */
+  /** The error code that appends fail with, or null to let them succeed. */
   appendError: number | null = null;
 
   get logEndOffset(): number {
@@ -292,7 +292,7 @@ export class GroupHarness {
     this.#publish(withoutTopic(new MetadataDelta(this.image), name));
   }
 
-  /** Deletes and recreates a topic within a single metadata delta. */
+  /** Deletes a topic and recreates it with a new id and one partition, within a single metadata delta. */
   deleteAndCreateTopic(name: string): void {
     const delta = withoutTopic(new MetadataDelta(this.image), name);
     addPartitions(delta, name, topicIdOf(`new ${name}`), 0, 1);
@@ -308,7 +308,7 @@ export class GroupHarness {
   /** Decides which topics consumer group members may describe. Null allows all topics. */
   mayDescribe: ((topic: string) => boolean) | null = null;
 
-  /** Sends a ConsumerGroupHeartbeat. Omitted fields mean "unchanged". */
+  /** Sends a ConsumerGroupHeartbeat. Omitted member metadata, such as the subscription, means "unchanged". */
   beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<HeartbeatResult> {
     const pending = this.coordinator.consumerGroupHeartbeat(
       { clientId, clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: this.mayDescribe },
@@ -429,8 +429,8 @@ function withoutTopic(delta: MetadataDelta, name: string): MetadataDelta {
 }
 
 /**
- * Adds partitions until the topic has `count` of them. `known` is its current partition count; 0 also creates the
- * topic.
+ * Adds partitions until the topic has `count` of them. `known` is the current partition count. If it is 0, the topic is
+ * created first.
  */
 function addPartitions(delta: MetadataDelta, name: string, topicId: string, known: number, count: number): void {
   const value = { isr: [1], removingReplicas: [], addingReplicas: [], leader: 1, leaderRecoveryState: 0 };

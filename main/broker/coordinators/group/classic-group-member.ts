@@ -35,7 +35,7 @@ export class ClassicGroupMember {
   /** The protocols that the member supports, in order of preference. */
   protocols: readonly MemberProtocol[];
   assignment: Buffer = noAssignment;
-  /** True until the member's first JoinGroup completes. It cannot send heartbeats before then. */
+  /** True while a newly added member waits for its first JoinGroup response. */
   isNew = false;
   /**
    * The callback of the member's pending JoinGroup, or null. Only ClassicGroup may set this field, because ClassicGroup
@@ -69,7 +69,8 @@ export class ClassicGroupMember {
 
   /**
    * Whether the member's session is exempt from expiry. A member cannot send heartbeats while it waits for a JoinGroup
-   * or SyncGroup response. New members are not exempt, so that their first JoinGroup can time out.
+   * or SyncGroup response, so it is exempt during that time. A new member is never exempt, so that its first JoinGroup
+   * can time out.
    */
   get isExemptFromExpiry(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);

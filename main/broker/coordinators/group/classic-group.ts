@@ -55,7 +55,7 @@ export class ClassicGroup {
    * subscriptions.
    */
   subscribedTopics: ReadonlySet<string> | null = null;
-  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
   lastEvent: EventId | null = null;
   readonly members = new Map<string, ClassicGroupMember>();
   /** Maps group instance ids to member ids. */
@@ -216,8 +216,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Holds a SyncGroup response until the assignment is ready. If the member still has an earlier SyncGroup waiting,
-   * that request is failed, since its connection has probably been lost.
+   * Holds a SyncGroup response until the assignment is ready. An earlier SyncGroup from the same member fails with
+   * REBALANCE_IN_PROGRESS, since its connection has probably been lost.
    */
   awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
     this.respondToSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });

@@ -74,7 +74,7 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // A dynamic member is created if its id is unknown. A static member counts as new only if it joins without a
+      // For a dynamic member, any unknown member id creates a member. A static member is new only if it joins without a
       // member id, as it does after every start.
       isNew: instanceId === null || isNew,
       isClassic: true,
@@ -162,7 +162,7 @@ export class ClassicMemberAdapter {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
     // Make the member rejoin if a newer target assignment exists, unless the member is still revoking partitions.
-    // Compare with the assignment epoch, because the assignment for a newer group epoch may not be computed yet.
+    // Compare with the assignment epoch rather than the group epoch, whose assignment may not be computed yet.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -200,8 +200,8 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // A classic Heartbeat never computes a target assignment. If one is due and all members are classic, make this
-    // member rejoin, so that its JoinGroup computes it. In Kafka, the group would keep waiting.
+    // Only JoinGroup and ConsumerGroupHeartbeat compute a target assignment. If one is due and all members are classic,
+    // make this member rejoin to trigger the computation. In Kafka, the group would keep waiting.
     const needsJoinForTarget =
       group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were

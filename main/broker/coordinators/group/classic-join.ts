@@ -1,6 +1,6 @@
 // JoinGroup for classic groups. Covers new and rejoining members, static membership (KIP-345), MEMBER_ID_REQUIRED
 // (KIP-394), join reasons (KIP-800) and static leaders that skip assignment (KIP-814). The response is passed to
-// `reply`, either immediately or when the join phase completes.
+// `reply`, possibly much later, for example when the join phase completes.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { JoinGroupRequest } from '../../../wire/protocol/messages/join-group.ts';
@@ -64,8 +64,7 @@ export class ClassicJoinHandler {
     groups.put(group, nextOffset());
     this.#joinGroup(join, group);
     changed(groupId);
-    // Persist the new group immediately, so that other requests see it. If the write fails, the group is removed and
-    // pending joins get an error.
+    // Persist the new group immediately. If the write fails, the group is removed and pending joins get an error.
     const tombstones = known === null ? [] : known.tombstones();
     return { records: [...tombstones, emptyGroupRecord(group)], response: null, isReplayed: false };
   }
@@ -92,8 +91,8 @@ export class ClassicJoinHandler {
       case 'Dead':
         return true;
       case 'PreparingRebalance':
-        // During a rebalance, only members that have already rejoined count towards `group.max.size`. This shrinks a
-        // group that exceeds a lowered limit, by rejecting the last members to rejoin.
+        // While members are rejoining, only those that have already rejoined count towards `group.max.size`. If the
+        // limit was lowered, the last members to rejoin are rejected, which shrinks the group.
         return group.members.get(memberId)?.isAwaitingJoin === true || group.awaitingJoinCount < groupMaxSize;
       case 'CompletingRebalance':
       case 'Stable':

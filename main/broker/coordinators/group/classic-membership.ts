@@ -1,4 +1,5 @@
-// SyncGroup, Heartbeat and LeaveGroup for classic groups.
+// SyncGroup, Heartbeat and LeaveGroup for classic groups. Requests for a consumer group are passed on to
+// classic-in-consumer.ts.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { HeartbeatRequest } from '../../../wire/protocol/messages/heartbeat.ts';

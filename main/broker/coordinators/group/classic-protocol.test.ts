@@ -140,7 +140,7 @@ describe('rebalancing', () => {
     expect(generationId).toBe(3);
   });
 
-  it('in a stable group, a rejoining leader triggers a rebalance but an unchanged follower does not', async () => {
+  it('in a stable group, a rejoining leader triggers a rebalance, but a follower with unchanged metadata does not', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     const follower = await harness.settle(harness.join({ memberId: b }));
@@ -224,7 +224,7 @@ describe('static members', () => {
     );
   });
 
-  it('before JoinGroup v9, a rejoining leader is treated as a follower, so that it computes no assignment', async () => {
+  it('before JoinGroup v9, a rejoining leader is treated as a follower and computes no assignment', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';
@@ -252,7 +252,7 @@ describe('static members', () => {
     expect(await harness.state()).toBe('Empty');
   });
 
-  it('a second join with the same instance id fences the pending one', async () => {
+  it('a second JoinGroup with the same instance id fences the pending JoinGroup', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '1000' });
     const first = harness.join(asStatic);
     const second = harness.join(asStatic);
@@ -281,7 +281,7 @@ describe('group journal events', () => {
     expect(events[5]).toMatchObject({ memberId: b, reason: 'left the group: not provided' });
   });
 
-  it('record each member’s partitions after SyncGroup and again when it rejoins', async () => {
+  it('record each member’s partitions after SyncGroup and after a rejoin', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
     void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });

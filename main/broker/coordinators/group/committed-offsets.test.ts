@@ -6,7 +6,7 @@ import { GroupHarness } from '../coordinators.test-kit.ts';
 const dayMs = 24 * 60 * 60_000;
 
 describe('committed offsets', () => {
-  it('are acknowledged and become visible only after the high watermark passes them', async () => {
+  it('are acknowledged and can be fetched only after the high watermark passes them', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     let responseCode: number | null = null;
@@ -51,7 +51,7 @@ describe('committed offsets', () => {
     expect(await harness.settle(harness.commit(2))).toBe(ErrorCode.NONE);
   });
 
-  it('that are still replicating make an OffsetFetch with requireStable wait for them', async () => {
+  it('delay an OffsetFetch with requireStable until they are replicated', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const commit = harness.commit(7);
@@ -86,7 +86,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(9);
   });
 
-  it('with oversized metadata are rejected, while other partitions succeed', async () => {
+  it('are rejected only for the partitions whose metadata is too large', async () => {
     const harness = await GroupHarness.create();
     const partition = { committedOffset: 1, committedLeaderEpoch: -1 };
     const topics = [
@@ -129,7 +129,7 @@ describe('committed offsets', () => {
     expect(code).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('restart the session timer of the member that commits them', async () => {
+  it("restart the committing member's session timer", async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     for (let round = 0; round < 5; round++) {
@@ -216,7 +216,7 @@ describe('committed offsets', () => {
 describe('offset expiry', () => {
   const properties = { 'offsets.retention.minutes': '1440', 'offsets.retention.check.interval.ms': '60000' };
 
-  it('removes a standalone consumer’s offsets and group one retention period after its commit', async () => {
+  it('removes a standalone consumer’s offsets and group one retention period after the last commit', async () => {
     const harness = await GroupHarness.create(properties);
     await harness.settle(harness.commit(7));
     await harness.world.runFor(dayMs - 120_000);

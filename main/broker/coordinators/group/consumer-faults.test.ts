@@ -48,7 +48,7 @@ function checkDisjoint(clients: readonly Client[]): void {
   expect(new Set(held).size).toBe(held.length);
 }
 
-it('no partition is ever owned by two members, and all are assigned in the end', async () => {
+it('no partition is ever owned by two members, and every partition is assigned once the faults stop', async () => {
   for (let seed = 1; seed <= 6; seed++) {
     const properties = { 'group.consumer.assignment.interval.ms': '0' };
     const harness = await GroupHarness.create(properties, seed);

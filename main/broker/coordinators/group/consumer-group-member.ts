@@ -44,8 +44,9 @@ export type ConsumerGroupMember = {
 };
 
 /**
- * The member epochs that a heartbeat sends to leave the group. With -1 the member leaves permanently. With -2 a static
- * member leaves temporarily and keeps its membership and assignment.
+ * The member epochs with which a heartbeat leaves the group:
+ * - -1: the member leaves permanently.
+ * - -2: a static member leaves temporarily, and keeps its membership and assignment.
  */
 export const leaveGroupMemberEpoch = -1;
 export const leaveGroupStaticMemberEpoch = -2;

@@ -14,7 +14,7 @@ const tombstone = { valueVersion: -1, value: null } as const;
 export type ResolvedRegex = {
   /** The matching topic names, sorted. */
   readonly topics: readonly string[];
-  /** The metadata log offset at which the regex was resolved. */
+  /** The offset of the metadata image that the regex was resolved against. */
   readonly version: number;
   readonly timestampMs: number;
 };

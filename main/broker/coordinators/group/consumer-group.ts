@@ -1,12 +1,12 @@
 // The state of a consumer group (KIP-848), built from its records: members, target assignment and current partition
-// owners. Every mutation returns an undo function, used if the record cannot be appended. Heartbeats are handled in
+// owners. Applying a record returns an undo function, used if the record cannot be appended. Heartbeats are handled in
 // consumer-heartbeat.ts.
 //
-// The first state that applies is the group's state:
+// The group is in the first of these states that applies:
 // - Empty: the group has no members.
 // - Assigning: the group epoch is ahead of the assignment epoch.
 // - Reconciling: a member has not reached its target assignment.
-// - Stable: all members have reached it.
+// - Stable: all members have reached their target assignments.
 
 import type { EventId } from '../../../core/journal.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -35,7 +35,7 @@ type CommitTopics = OffsetCommitRequest['topics'];
 
 /** The first OffsetCommit version that consumer-protocol members may use. */
 const consumerCommitsFrom = 9;
-/** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
+/** As in Kafka, a new group starts at epoch 1, so its first rebalance has epoch 2. */
 const firstEpoch = 1;
 
 export class ConsumerGroup {
@@ -46,7 +46,9 @@ export class ConsumerGroup {
   metadataHash = 0n;
   /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
-  /** Wall-clock time of the last target assignment. 0 if there was none, or if it was written before Kafka 4.3. */
+  /**
+   * Wall-clock time of the last target assignment, or 0 if unknown, for example in records written before Kafka 4.3.
+   */
   assignmentTimestampMs = 0;
   /**
    * Whether the log contains a subscription metadata record for this group, as written by Kafka 4.0. The next metadata
@@ -55,7 +57,7 @@ export class ConsumerGroup {
   hasSubscriptionMetadata = false;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
   lastEvent: EventId | null = null;
   /** The group state that the journal last saw. It is used to detect state transitions. */
   reportedState: ConsumerGroupState = 'Empty';
@@ -187,7 +189,7 @@ export class ConsumerGroup {
    * Throws STALE_MEMBER_EPOCH (ILLEGAL_GENERATION for classic members) if the epoch of an offset commit is invalid.
    *
    * A heartbeat may bump the member epoch while a commit is in flight. An older epoch is therefore accepted if the
-   * member has owned every committed partition since that epoch (KIP-1251).
+   * member has owned every partition in the request since that epoch (KIP-1251).
    */
   validateCommitEpoch(member: ConsumerGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -279,8 +281,8 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
-    // Undoing the epoch bump also resets the refresh deadline. If a topic change caused the bump, the next heartbeat
-    // then detects that change again.
+    // The undo function also resets `metadataRefreshAtMs`. If a topic change caused the epoch bump that is undone, the
+    // next heartbeat then detects that change again.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

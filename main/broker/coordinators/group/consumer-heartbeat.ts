@@ -76,8 +76,8 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
-   * error message as well as the code.
+   * Handles one heartbeat. A CoordinatorError is returned in the response rather than thrown, so that the client
+   * receives the error message as well as the code.
    */
   heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     try {
@@ -172,8 +172,8 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Adds a record that bumps the group epoch if `isDue` is set or the subscribed topics' metadata has changed. Returns
-   * the resulting epoch.
+   * Adds a record that bumps the group epoch if `isDue` is set, or if a metadata refresh finds that the subscribed
+   * topics have changed. Returns the resulting epoch.
    */
   newEpochIfDue({ group, before, after, records }: ConsumerMemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
@@ -187,8 +187,8 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // For a new group this deadline has no effect, because `group` is a temporary object that replay replaces. A new
-    // group therefore checks its topic metadata again at the second heartbeat.
+    // If this request creates the group, `group` is a temporary object, and replaying the records builds the real one.
+    // The deadline is then lost, so the next heartbeat checks the topic metadata again.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;

@@ -1,4 +1,4 @@
-// The state that is passed between the steps of a consumer group heartbeat.
+// The state that is passed between the steps of a consumer group heartbeat, or of a classic member's JoinGroup.
 
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { ConsumerGroup } from './consumer-group.ts';

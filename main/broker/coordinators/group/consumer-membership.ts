@@ -113,15 +113,15 @@ export class ConsumerMembership {
     const member = requireStaticMember(group.staticMember(instanceId), instanceId);
     throwIfInstanceFenced(member, memberId, instanceId);
     if (memberEpoch !== leaveGroupStaticMemberEpoch) return this.fence(group, [member], 'the member left');
-    // A static member that leaves temporarily stays in the group, with its target assignment, until its session
-    // expires.
+    // A static member that leaves temporarily keeps its membership and target assignment, so that it can return before
+    // its session expires.
     const departed = { ...member, memberEpoch: leaveGroupStaticMemberEpoch, pendingRevocation: noPartitions };
     return { records: [currentAssignmentRecord(group.groupId, departed)], response: null };
   }
 
   /**
-   * Removes members and bumps the group epoch. If only classic members remain and the migration policy allows it,
-   * downgrades the group instead.
+   * Removes members and bumps the group epoch. If this removes the last consumer-protocol members, the group may be
+   * downgraded to a classic group instead (see `mayDowngrade`).
    */
   fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorResult<null> {
     if (members.length === 0) return noOpResult;
@@ -183,7 +183,7 @@ export class ConsumerMembership {
     return resolveConsumerGroupSettings(this.#context.config, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
-  /** Fences the member unless it revokes its partitions within its rebalance timeout. */
+  /** Starts a timer that fences the member unless it revokes its partitions within its rebalance timeout. */
   awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const member = this.#context.groups.consumer(groupId)?.members.get(memberId);
@@ -196,7 +196,10 @@ export class ConsumerMembership {
     this.#timers.cancelRebalance(groupId, memberId);
   }
 
-  /** Fences a classic-protocol member unless it rejoins within its rebalance timeout. */
+  /**
+   * Starts a timer that fences a classic-protocol member unless it rejoins within its rebalance timeout. A timer that
+   * is already running is kept.
+   */
   awaitJoin(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.joinUnlessSet(groupId, memberId, rebalanceTimeoutMs, () =>
       this.#fenceLater(groupId, memberId, `did not rejoin within ${rebalanceTimeoutMs} ms`),
@@ -207,7 +210,7 @@ export class ConsumerMembership {
     this.#timers.cancelJoin(groupId, memberId);
   }
 
-  /** Fences a classic-protocol member unless it sends SyncGroup within the timeout. */
+  /** Starts a timer that fences a classic-protocol member unless it sends SyncGroup within the timeout. */
   awaitSync(groupId: string, memberId: string, timeoutMs: number): void {
     this.#timers.sync(groupId, memberId, timeoutMs, () =>
       this.#fenceLater(groupId, memberId, `did not sync within ${timeoutMs} ms`),
@@ -229,8 +232,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
-   * coordinator.
+   * Starts the members' timers, for example after the group is loaded or upgraded. Each member gets a full session
+   * timeout to contact this coordinator.
    */
   loaded(group: ConsumerGroup): void {
     for (const member of group.members.values()) {
@@ -259,7 +262,7 @@ export function throwIfInstanceFenced(member: ConsumerGroupMember, memberId: str
 }
 
 function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: ReportedOwnedPartitions): void {
-  // A fenced member may rejoin with the same id and epoch 0.
+  // Epoch 0 is always accepted: a new member joins with it, and a fenced member rejoins with it.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
   // The member may have missed the response with its new epoch. Accept the previous epoch if all the partitions that

@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('a heartbeat assigns newly added partitions even if the previous attempt could not be written', async () => {
+it("a heartbeat assigns newly added partitions even if the previous heartbeat's records could not be written", async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -89,7 +89,7 @@ describe('a joining member', () => {
     expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
-  it('appears in the journal as a partition’s owner only after the previous owner has revoked it', async () => {
+  it('appears in the journal as a partition’s owner only after the previous owner has revoked the partition', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
@@ -138,7 +138,7 @@ describe('heartbeat validation', () => {
     expect((await harness.beat(request)).errorCode).toBe(errorCode);
   });
 
-  it('accepts the previous epoch if the member reports only partitions assigned to it', async () => {
+  it('accepts the previous epoch if the member reports only partitions from its own assignment', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
@@ -291,7 +291,7 @@ describe('subscribed topics', () => {
 });
 
 describe('offset commits', () => {
-  it('accept an older member epoch if the member already owned the partition in that epoch', async () => {
+  it('succeed with an older member epoch if the member already owned the partition in that epoch', async () => {
     const harness = await withTopic(1);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
@@ -383,7 +383,7 @@ describe('protocol migration', () => {
     expect(harness.coordinator.listGroups({ statesFilter: [], typesFilter: ['classic'] }).groups).toHaveLength(1);
   });
 
-  it('a classic member is not asked to rejoin until the next assignment is computed', async () => {
+  it('a classic member gets REBALANCE_IN_PROGRESS only after the next target assignment is computed', async () => {
     const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.enter('new');
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
@@ -395,7 +395,7 @@ describe('protocol migration', () => {
     expect(await harness.settle(harness.heartbeat(memberId, generationId))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('with the policy `upgrade`, a classic member takes over the partitions of a leaving consumer-protocol member', async () => {
+  it('with the migration policy `upgrade`, a classic member takes over the partitions of a leaving consumer-protocol member', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'upgrade' });
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const rejoin = async () => {
@@ -425,7 +425,7 @@ describe('protocol migration', () => {
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('with the policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
+  it('with the migration policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.enter('new');

@@ -84,7 +84,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('a coordinator that may have lost leadership replicates a no-op record before it serves OffsetFetch', async () => {
+  it('a coordinator that may have lost leadership replicates a no-op record before serving OffsetFetch', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;
@@ -110,7 +110,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(1, { memberId: a, generationIdOrMemberEpoch: generationId }))).toBe(0);
   });
 
-  it('reloads the offsets partition if records were appended to it outside the coordinator', async () => {
+  it('reloads the offsets partition after another writer has appended to it', async () => {
     const harness = await GroupHarness.create();
     expect(await harness.settle(harness.commit(7))).toBe(ErrorCode.NONE);
     const [written = Buffer.alloc(0)] = harness.log.batches;
@@ -183,7 +183,7 @@ describe('when an append fails', () => {
   });
 });
 
-describe('administration', () => {
+describe('group administration', () => {
   it('lists groups by state and type, describes them, and deletes only empty ones', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();

@@ -1,4 +1,5 @@
-// The broker settings that the group coordinator uses, named after Kafka's configs in camel case.
+// The group coordinator's broker settings, and the overrides of individual consumer groups. Field names follow Kafka's
+// config names.
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -34,8 +35,8 @@ export type GroupCoordinatorConfig = {
 };
 
 /**
- * Whether a classic group may be upgraded when a consumer-protocol member joins, and downgraded when the last one
- * leaves.
+ * The directions in which a group may switch protocols online: `upgrades` from classic to consumer, and `downgrades`
+ * from consumer to classic.
  */
 export type MigrationPolicy = { readonly upgrades: boolean; readonly downgrades: boolean };
 

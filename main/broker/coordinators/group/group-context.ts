@@ -25,7 +25,7 @@ export type GroupContext = {
    * rolled back if the append fails.
    */
   readonly nextOffset: () => number;
-  /** Marks the group as changed for the next telemetry report. */
+  /** Marks the group as changed, so that the broker's next report of group state includes it (see group-reports.ts). */
   readonly changed: (groupId: string) => void;
 };
 

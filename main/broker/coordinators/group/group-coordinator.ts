@@ -1,5 +1,5 @@
-// One broker's group coordinator, with one method per request type. It serves the groups whose `__consumer_offsets`
-// partition this broker leads. Client errors are returned as Kafka error codes and are never thrown.
+// One broker's group coordinator. It serves the groups whose `__consumer_offsets` partition this broker leads. The
+// request methods return client errors as Kafka error codes instead of throwing.
 
 import type { LeaderEpoch } from '../../../core/ids.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -51,7 +51,7 @@ import type { OffsetReadVisibility } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
- * The maximum bytes to replay per event-loop iteration while loading. This much takes about 5 ms, whereas Kafka's
+ * Caps the size of the chunk that loading replays per event-loop iteration. This much takes about 5 ms, whereas Kafka's
  * default buffer size would block the broker for about 100 ms.
  */
 const loadChunkBytesMax = 256 * 1024;
@@ -116,8 +116,8 @@ export class GroupCoordinator {
   // ── partition ownership ──
 
   /**
-   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
-   * the delta.
+   * Applies a metadata delta: loads and unloads offsets partitions, and updates the groups for changed and deleted
+   * topics. Call it after the local replicas have applied the delta.
    */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.topics === null || !this.#isActive) return;
@@ -162,7 +162,10 @@ export class GroupCoordinator {
     }
   }
 
-  /** Applies a dynamic change of the broker's config. */
+  /**
+   * Applies a dynamic change of the broker's config. Settings that the constructor passed to the runtime keep their
+   * initial values.
+   */
   onConfigChange(config: GroupCoordinatorConfig): void {
     Object.assign(this.#config, config);
   }
@@ -340,7 +343,8 @@ export class GroupCoordinator {
 
   /**
    * Handles TxnOffsetCommit. `verificationGuard` is the proof that the transaction coordinator has verified the
-   * transaction. It is null if the transaction is already open in the log.
+   * transaction. It is null if no verification is needed, for example because the transaction is already open in the
+   * log.
    */
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,
@@ -473,8 +477,8 @@ export function buildTxnOffsetCommitErrorResponse(
 }
 
 /**
- * Maps an internal error to the code that OffsetFetch returns. Replication errors become NOT_COORDINATOR rather than
- * COORDINATOR_NOT_AVAILABLE, because consumers before Kafka 3.9 do not retry OffsetFetch on the latter.
+ * Maps an internal error to the code that OffsetFetch returns. The errors listed here become NOT_COORDINATOR rather
+ * than the usual COORDINATOR_NOT_AVAILABLE, which consumers before Kafka 3.9 do not retry for OffsetFetch.
  */
 function fetchErrorCode(code: number): number {
   switch (code) {

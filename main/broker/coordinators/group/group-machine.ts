@@ -174,8 +174,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Returns the group that a record applies to, creating it if necessary. Returns null if there is nothing to apply:
-   * the record deletes the whole group, which is done here, or it is a tombstone for an unknown group.
+   * Returns the group that a record applies to, creating it if necessary. If the record is the group's own tombstone,
+   * removes the group and returns null. Also returns null for any tombstone of an unknown group.
    */
   #groupForRecord<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
     record: ConsumerGroupRecord | ShareGroupRecord | StreamsRecord,
@@ -231,8 +231,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Makes the groups that use any of the named topics refresh their topic metadata at the next heartbeat. New topics
-   * also make regex subscriptions due for another resolution.
+   * Makes the consumer, share and streams groups that use any of the named topics refresh their topic metadata at the
+   * next heartbeat. New topics also make regex subscriptions due for another resolution.
    */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);

@@ -120,7 +120,10 @@ export class GroupOffsets {
 
   // ── OffsetFetch ──
 
-  /** With `requireStable`, partitions that have offsets in an open transaction return UNSTABLE_OFFSET_COMMIT. */
+  /**
+   * Returns a group's committed offsets. With `requireStable`, a partition that has an offset in an open transaction
+   * gets UNSTABLE_OFFSET_COMMIT.
+   */
   fetch(query: GroupOffsetFetchQuery, layer: OffsetReadVisibility, requireStable: boolean): OffsetFetchTopicResult[] {
     const { groupId, memberId, memberEpoch } = query;
     const known = this.#context.groups.get(groupId);
@@ -264,8 +267,8 @@ export class GroupOffsets {
 }
 
 /**
- * Returns a function that gives the time from which an offset's retention is counted. Returns null if the group's
- * offsets cannot expire in its current state.
+ * Returns a function that gives the start of an offset's retention period. Returns null if the group's offsets cannot
+ * expire in its current state.
  */
 function retentionStart(group: Group): ((committed: OffsetAndMetadata) => number) | null {
   const sinceCommit = (committed: OffsetAndMetadata): number => committed.commitTimestampMs;

@@ -32,8 +32,8 @@ export class PartitionOwnershipTracker {
   }
 
   /**
-   * Remembers the members of a freshly loaded group without adding journal events. A member's partitions are journaled
-   * the next time that they change.
+   * Remembers the members of a freshly loaded group without adding journal events, so that they are not journaled as
+   * newly joined.
    */
   loaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
@@ -81,7 +81,7 @@ export class PartitionOwnershipTracker {
     const { memberId } = record.key;
     const member = group.members.get(memberId);
     if (member === undefined) return this.removed(group.groupId, memberId);
-    // Ignore the tombstones of a departing member. Its removal is journaled where it is decided.
+    // Ignore the tombstones of a departing member. The code that removes the member adds the journal event.
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
@@ -120,8 +120,8 @@ export class PartitionOwnershipTracker {
     const text = JSON.stringify(partitions);
     const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
-    // Add no journal event if the member's partitions are unchanged. Also add none for a new member that has no
-    // partitions yet.
+    // Add no journal event if the member's partitions are unchanged, or if it has none and has never been journaled
+    // with any.
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;

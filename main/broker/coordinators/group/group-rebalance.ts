@@ -1,5 +1,5 @@
-// Rebalances of classic groups: waiting for members to rejoin and sync, and removing those that time out. All timers of
-// classic groups are set here.
+// Rebalances of classic groups: waiting for members to rejoin and sync, and removing those that time out. The session,
+// join and sync timers of classic groups are set here.
 
 import { assert } from '../../../core/assert.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
@@ -30,7 +30,9 @@ export class ClassicRebalancer {
     this.#schedule(sessionKey(groupId, memberId), timeoutMs, () => this.#expireSession(groupId, memberId));
   }
 
-  /** Removes a pending member unless it joins within its session timeout. */
+  /**
+   * Starts a timer that expires a member id issued with MEMBER_ID_REQUIRED, unless the client joins with it in time.
+   */
   awaitPendingMember(group: ClassicGroup, memberId: string, sessionTimeoutMs: number): void {
     const { groupId } = group;
     this.#schedule(sessionKey(groupId, memberId), sessionTimeoutMs, () => this.#expireSession(groupId, memberId));
@@ -79,7 +81,7 @@ export class ClassicRebalancer {
     return group.canRebalance ? this.prepare(group, reason) : this.completeIfAllJoined(group);
   }
 
-  /** Completes the join phase if all members have rejoined. The initial rebalance always waits for its timer. */
+  /** Completes the join phase if all members have rejoined. Does nothing during the initial rebalance delay. */
   completeIfAllJoined(group: ClassicGroup): GroupCoordinatorResult<null> {
     const isWaiting = group.state === 'PreparingRebalance' && group.previousState !== 'Empty';
     return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : noOpResult;
@@ -127,8 +129,8 @@ export class ClassicRebalancer {
   }
 
   /**
-   * Ends the join phase: removes the dynamic members that have not rejoined, and starts the next generation. If only
-   * absent static members remain, it keeps waiting instead.
+   * Ends the join phase: removes the dynamic members that have not rejoined, and starts the next generation. If static
+   * members remain but none of them has rejoined, the join phase is extended instead.
    */
   completeJoin(group: ClassicGroup): GroupCoordinatorResult<null> {
     const { groupId } = group;
@@ -273,8 +275,8 @@ export class ClassicRebalancer {
   }
 
   /**
-   * Marks the group Dead, fails its pending requests and cancels its timers. Used when the group is unloaded or its
-   * creation is rolled back.
+   * Marks the group Dead, fails its pending requests and cancels its timers. Used when the group is unloaded or a
+   * rollback discards it.
    */
   dissolve(group: ClassicGroup, errorCode: number): void {
     group.transitionTo('Dead', this.#context.clock.wallMs());

@@ -10,8 +10,8 @@ import { noAssignment } from './classic-group-member.ts';
 export type GroupCoordinatorResult<Response> = CoordinatorResult<GroupCoordinatorRecord, Response>;
 
 /**
- * The result of an operation that writes no records and has no return value. JoinGroup and SyncGroup responses are sent
- * through callbacks instead.
+ * The result of an operation that writes no records and returns no response, such as a JoinGroup that responds through
+ * a callback.
  */
 export const noOpResult: GroupCoordinatorResult<null> = { records: [], response: null };
 

@@ -11,7 +11,10 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /** Undoes a change inside a group. The variant above undoes the creation, replacement or removal of a whole group. */
+  /**
+   * An entry whose `undo` function reverts a change inside a group. An entry with `before` instead reverts the
+   * creation, replacement or removal of a whole group.
+   */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {

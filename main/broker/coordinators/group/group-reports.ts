@@ -1,4 +1,5 @@
-// Tracks the groups that changed since the last telemetry report. Marking a change costs one Set.add.
+// Builds the reports of group state (members, assignments and offsets) that the broker publishes. Only groups that
+// changed since the last report are included. Marking a change costs one Set.add.
 
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
 import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';

@@ -15,7 +15,7 @@ export const metadataRefreshIntervalMs = 2_147_483_647;
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
 export type ConsumerGroupSubscription = {
-  /** All topics subscribed to by name or by regex. */
+  /** The topics subscribed to by name, plus those matched by resolved regexes. */
   readonly topicNames: ReadonlySet<string>;
   /** The number of members that subscribe to each regex. */
   readonly regexCounts: ReadonlyMap<string, number>;

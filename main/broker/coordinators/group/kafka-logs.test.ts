@@ -101,7 +101,7 @@ describe('loading a log written by Kafka', () => {
     expect(harness.coordinator.listGroups(all).groups).toEqual([]);
   });
 
-  it('restores the topic id of each offset, and hides the offset from a fetch with another topic id', async () => {
+  it('restores the topic id of each offset, and returns no offset to a fetch with another topic id', async () => {
     const harness = await load('billing');
     const send = async (topicId: string): Promise<number | undefined> => {
       const topics = [{ name: 'plain', topicId, partitionIndexes: [0] }];

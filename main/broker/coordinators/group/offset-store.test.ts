@@ -12,18 +12,21 @@ function addPending(store: OffsetStore, producerId: number, committedOffset: num
 
 const committedOffsetOf = (store: OffsetStore) => store.get('billing', 'orders', 0, 'committed')?.offset;
 
-it.each([true, false])('the later record wins when two open transactions commit (tracking: %s)', (isTracking) => {
-  const store = new OffsetStore();
-  store.isTracking = isTracking;
-  addPending(store, 1, 5, 10);
-  addPending(store, 2, 9, 11);
-  store.endTransaction(1, 'COMMIT', 12);
-  store.endTransaction(2, 'COMMIT', 13);
-  store.commitUpTo(14);
-  expect(committedOffsetOf(store)).toBe(9);
-});
+it.each([true, false])(
+  'when two transactions commit an offset for the same partition, the later record wins (isTracking: %s)',
+  (isTracking) => {
+    const store = new OffsetStore();
+    store.isTracking = isTracking;
+    addPending(store, 1, 5, 10);
+    addPending(store, 2, 9, 11);
+    store.endTransaction(1, 'COMMIT', 12);
+    store.endTransaction(2, 'COMMIT', 13);
+    store.commitUpTo(14);
+    expect(committedOffsetOf(store)).toBe(9);
+  },
+);
 
-it('a transactional offset stays invisible until the high watermark passes its marker', () => {
+it("a transactional offset is not readable until the high watermark passes the transaction's commit marker", () => {
   const store = new OffsetStore();
   store.isTracking = true;
   addPending(store, 1, 5, 10);
@@ -34,7 +37,7 @@ it('a transactional offset stays invisible until the high watermark passes its m
   expect(committedOffsetOf(store)).toBe(5);
 });
 
-it('reverting a tombstone restores the pending offset that it removed', () => {
+it('rolling back a tombstone restores the pending transactional offset that the tombstone removed', () => {
   const store = new OffsetStore();
   store.isTracking = true;
   addPending(store, 1, 5, 10);

@@ -1,6 +1,6 @@
-// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers:
+// The consumer offsets of all groups in one `__consumer_offsets` partition, kept in two layers:
 // - `newest` includes records that are not replicated yet. Write operations use it.
-// - `committed` has only the records below the high watermark. Read-only requests use it.
+// - `committed` has only the records below the high watermark. A plain OffsetFetch uses it.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
@@ -21,7 +21,9 @@ type Change = {
   readonly value: OffsetAndMetadata | null;
   readonly before: OffsetAndMetadata | null;
   readonly beforeOffset: number;
-  /** The pending offsets that a tombstone removed, by producer id. Reverting the tombstone restores them. */
+  /**
+   * The offsets of open transactions that a tombstone removed, by producer id. Reverting the tombstone restores them.
+   */
   readonly removedPending: ReadonlyMap<number, PendingOffset> | null;
 };
 
@@ -70,8 +72,11 @@ export class OffsetStore {
   }
 
   /**
-   * Sets an offset, or removes it if `value` is null. `recordOffset` is the log offset of its record. The change is
-   * committed when the high watermark passes `offset`, which for a transactional record is the offset of its marker.
+   * Sets a consumer offset, or removes it if `value` is null. The last two parameters are positions in the
+   * `__consumer_offsets` log:
+   * - `recordOffset` is the position of the offset commit record.
+   * - `offset` is the position that the high watermark must pass to commit the change. For a transactional record, this
+   *   is the position of the transaction's commit marker.
    */
   set(
     groupId: string,

@@ -14,7 +14,7 @@ import {
   type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 
-/** The partitions that the member reports as owned, or null if the heartbeat omits them. */
+/** The partitions that the member reports as owned, or null if the request omits them. */
 export type ReportedOwnedPartitions =
   readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
 
@@ -102,7 +102,8 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // A partition that this member itself was revoking still counts as owned, but can be given back to it immediately.
+    // A partition that this member was itself revoking is still marked as owned. No other member has it, so it can be
+    // assigned to this member again immediately.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

@@ -16,14 +16,14 @@ import { membersAfterChanges, type TopicMetadataHashes, computeGroupSubscription
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
 /**
- * How a heartbeat changed the member's regex:
+ * The effect of a request on the member's regex:
  * - `none`: the regex is unchanged.
- * - `changed`: the new regex has not been matched against the topics yet.
- * - `resolved`: the regex was removed, or its matching topics are already known.
+ * - `changed`: the member has a new regex, which has not been matched against the topics yet.
+ * - `resolved`: the member removed its regex, or switched to one whose matching topics are already known.
  */
 export type RegexChange = 'none' | 'changed' | 'resolved';
 
-/** The minimum interval between two resolutions of a group's regexes, as in Kafka. */
+/** The minimum time between a stored resolution of a group's regexes and the next one, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
 /** Regex matching yields to the event loop after running for this long. */
 const timeSliceMs = 20;
@@ -47,7 +47,7 @@ export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #hashes: TopicMetadataHashes;
-  /** The metadata offset at which a topic was most recently created. */
+  /** The offset of the latest metadata image that added a topic, or 0 if none has since this partition was loaded. */
   #newTopicsVersion = 0;
 
   constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHashes) {
@@ -141,8 +141,8 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Builds the records that store each regex's matching topics. As in Kafka, only the member whose heartbeat triggered
-   * the resolution is checked for topic permissions.
+   * Builds the records that store each regex's matching topics, and bumps the group epoch if those topics changed. As
+   * in Kafka, topic permissions are checked only for the member whose request triggered the resolution.
    */
   #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupCoordinatorResult<null> {
     const group = this.#context.groups.consumer(groupId);

@@ -1,5 +1,5 @@
-// Computes a consumer group's target assignment with the assignor that most members prefer, and builds the records for
-// the changes.
+// Computes a consumer group's target assignment with the most requested assignor, and builds the records for the
+// changes.
 
 import { InvalidSettingsError } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -58,7 +58,7 @@ export function resolveAssignorNames(configured: readonly string[]): string[] {
   return names;
 }
 
-/** Returns the assignor that most members request, or `fallback` if none requests one. */
+/** Returns the assignor that the members request most often, or `fallback` if no member requests one. */
 export function choosePreferredAssignor(members: Iterable<ConsumerGroupMember>, fallback: string): string {
   const votes = new Map<string, number>();
   for (const { serverAssignor } of members) {

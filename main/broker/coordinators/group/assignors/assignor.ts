@@ -14,7 +14,7 @@ export type AssignorMember = {
 
 export type AssignmentSpec = {
   readonly members: readonly AssignorMember[];
-  /** Whether all members subscribe to the same topics. */
+  /** True only if all members subscribe to the same topics. */
   readonly isHomogeneous: boolean;
   readonly partitionCount: (topicId: string) => number;
 };

@@ -8,7 +8,10 @@ import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 type TopicShare = {
   readonly partitionCount: number;
   memberCount: number;
-  /** How many more members get one extra partition. It starts as the partition count modulo the member count. */
+  /**
+   * The number of members that have yet to receive one extra partition. It starts as the partition count modulo the
+   * member count.
+   */
   extraCount: number;
   nextPartition: number;
 };

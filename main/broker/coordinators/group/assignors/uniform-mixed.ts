@@ -124,7 +124,8 @@ function mostLoaded(
 }
 
 /**
- * A queue that returns the least loaded member first. Each time a member is taken, its load increases by one partition.
+ * A queue that returns the least loaded member first. The queue assumes that each member taken from it receives one
+ * more partition.
  */
 class LoadQueue {
   readonly #order: number[];

@@ -6,7 +6,7 @@ import { emptyMetadataImage } from '../../../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../../../metadata/settings-image.ts';
 import { readShareGroupConfig, resolveShareGroupSettings } from './share-group-config.ts';
 
-it('reads group configs as leniently as they are validated: trimmed, and booleans in any case', () => {
+it('ignores surrounding whitespace and the case of booleans in share group configs', () => {
   const records = Object.entries({
     'share.renew.acknowledge.enable': ' FALSE',
     'share.isolation.level': 'read_committed ',

@@ -57,7 +57,8 @@ export function resolveShareGroupSettings(
   groupId: string,
 ): ShareGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  // Validation ignores surrounding whitespace and the case of booleans, but values are stored as they were sent.
+  // Trim the value and ignore the case of booleans, as config validation does. The stored value is exactly what the
+  // client sent.
   const text = (name: string): string | undefined => own.get(name)?.trim();
   const within = createGroupSettingReader(image, groupId, 'share');
   return {

@@ -1,4 +1,4 @@
-// The state of a share group (KIP-932), built from its records. Every mutation returns an undo function, used if the
+// The state of a share group (KIP-932), built from its records. Applying a record returns an undo function, used if the
 // record cannot be appended. Heartbeats are handled in share-heartbeat.ts. A group is Empty without members, and
 // otherwise Stable.
 
@@ -40,7 +40,7 @@ export class ShareGroup {
   topics: ShareStatePartitionMetadata = emptyShareStateMetadata;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
   readonly #targets = new Map<string, PartitionsByTopicId>();
@@ -152,7 +152,8 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // The undo also resets the refresh deadline, so that the next heartbeat detects any rolled-back topic change again.
+    // The undo function also resets `metadataRefreshAtMs`, so that the next heartbeat detects any rolled-back topic
+    // change again.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

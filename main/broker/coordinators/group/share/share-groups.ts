@@ -60,12 +60,12 @@ type OperationResult<T> =
   | { readonly errorCode: number; readonly errorMessage: string; readonly value: null };
 
 const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'The group id is invalid.' };
-/** The result for a partition without share state. */
+/** The result for a partition whose share state is missing or cannot be read. */
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
 /**
- * Whether a partition list is non-empty and has no negative index. As in Kafka, DescribeShareGroupOffsets fails for the
- * whole group if any list is invalid.
+ * Whether a partition list is non-empty and has no negative index. As in Kafka, an invalid list for an existing topic
+ * fails DescribeShareGroupOffsets for the whole group.
  */
 const isValidPartitionList = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { present } from '../../../../core/assert.ts';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 
-it('the group epoch stops growing after a topic was recreated while the group had no coordinator', async () => {
+it('the group epoch stabilizes after a topic is recreated while the group has no coordinator', async () => {
   const harness = await GroupHarness.create();
   harness.createTopics({ jobs: 2 });
   let memberEpoch = 0;

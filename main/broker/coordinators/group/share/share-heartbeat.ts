@@ -100,8 +100,8 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
-   * error message as well as the code.
+   * Handles one heartbeat. A CoordinatorError is returned in the response rather than thrown, so that the client
+   * receives the error message as well as the code.
    */
   heartbeat(
     client: ClientIdentity,
@@ -186,7 +186,10 @@ export class ShareHeartbeatHandler {
     return !areNamesEqual(before.subscribedTopicNames, after.subscribedTopicNames);
   }
 
-  /** Whether a subscribed topic has initialized partitions that the target assignment does not include yet. */
+  /**
+   * Whether the target assignment of a subscribed topic differs from the topic's initialized partitions. Returns false
+   * if a new assignment is already due.
+   */
   #isInitializedUnassigned(group: ShareGroup): boolean {
     if (group.assignmentEpoch < group.epoch || group.isEmpty) return false;
     const { byId } = this.#context.image().topics;
@@ -279,8 +282,8 @@ export class ShareHeartbeatHandler {
 }
 
 function refuseWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
-  // Epoch 0 means that the member is joining or rejoining. Further down, the previous epoch is accepted too, because
-  // the member may have missed the last response.
+  // Accept the current epoch, and epoch 0, which means that the member is joining or rejoining. The previous epoch is
+  // accepted below, because the member may have missed the last response.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const known = `than the one known by the group coordinator (${member.memberEpoch})`;
   const ending = 'The member must abandon all its partitions and rejoin.';

@@ -1,4 +1,4 @@
-// Membership of share groups (KIP-932): leaving, session timers, and removal after a session timeout.
+// Membership of share groups (KIP-932): the size limit, leaving, session timers, and removal after a session timeout.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
@@ -72,8 +72,8 @@ export class ShareMembership {
   }
 
   /**
-   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
-   * coordinator.
+   * Starts the members' timers after the group is loaded or restored by a rollback. Each member gets a full session
+   * timeout to contact this coordinator.
    */
   loaded(group: ShareGroup): void {
     for (const memberId of group.members.keys()) this.touch(group.groupId, memberId);

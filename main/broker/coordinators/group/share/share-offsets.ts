@@ -32,8 +32,8 @@ export type PendingOffsetAlteration = {
 };
 
 /**
- * A pending DeleteShareGroupOffsets: the partitions whose share state must be deleted, and the requested topics that
- * have no state.
+ * A pending DeleteShareGroupOffsets: the partitions whose share state must be deleted, and the requested topics that do
+ * not exist or have no state.
  */
 export type PendingStateDeletion = {
   readonly partitions: PartitionIndexesByTopic;
@@ -117,8 +117,8 @@ export class ShareStateOperations {
   }
 
   /**
-   * Marks all of a share group's state for deletion. The response lists the partitions, or is null if there are none or
-   * no such share group exists. Throws NON_EMPTY_GROUP if the group has members.
+   * Marks all of a share group's state for deletion, and returns the affected partitions as the response. The response
+   * is null if there is nothing to delete. Throws NON_EMPTY_GROUP if the group has members.
    */
   beginGroupDeletion(groupId: string): GroupCoordinatorResult<PartitionIndexesByTopic | null> {
     const group = this.#find(groupId);
@@ -129,7 +129,10 @@ export class ShareStateOperations {
     return { records: [this.#record(groupId, topics)], response: partitions };
   }
 
-  /** Removes deleted topics from all share groups. The share coordinators delete their own state for those topics. */
+  /**
+   * Returns the records that remove deleted topics from all share groups. The share coordinators delete their own state
+   * for those topics.
+   */
   withoutDeletedTopics(topicIds: ReadonlySet<string>): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const group of this.#context.groups.values()) {

@@ -159,8 +159,8 @@ export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: Reado
 }
 
 /**
- * Marks all of the group's share state as being deleted, and returns the partitions to delete. These include existing
- * topics whose earlier deletion did not finish.
+ * Marks all of the group's share state as being deleted, and returns the partitions to delete. Topics whose earlier
+ * deletion did not finish are included if they still exist.
  */
 export function markAllTopicsDeleting(
   topics: ShareStatePartitionMetadata,

@@ -53,7 +53,7 @@ describe('active tasks', () => {
     }
   });
 
-  it('move preferably to a member that had a standby of the task', () => {
+  it('go to a member that had a standby of the task, if possible', () => {
     const of = (activeTasks: readonly number[], standbys: readonly number[]): TasksByRole => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),
@@ -67,7 +67,7 @@ describe('active tasks', () => {
     expect(active(after, 'c')).toContain(2);
   });
 
-  it('are all reassigned when a member with stateful tasks is replaced', () => {
+  it('all remain assigned when one member replaces another', () => {
     const before = assignSticky(members(['a', 'b']), parts(2, true), 1);
     const [lost] = active(before, 'a');
     expect(standby(before, 'b')).toEqual([lost]);
@@ -87,7 +87,7 @@ describe('standby tasks', () => {
     expect(tasksOf('b', standby)).toEqual(tasksOf('a', active));
   });
 
-  it('are limited by the number of processes, and not created for stateless tasks', () => {
+  it('are not created for stateless tasks, or when there is only one process', () => {
     const alone = assignSticky(members(['a']), parts(2, true), 2);
     expect(standby(alone, 'a')).toEqual([]);
     const stateless = assignSticky(members(['a', 'b']), parts(2), 1);

@@ -76,7 +76,8 @@ function compareSubtopologies(a: Task, b: Task): number {
 }
 
 /**
- * Sorts tasks by partition, then by subtopology. A member over its quota keeps the tasks that come first in this order.
+ * Sorts tasks by partition, then by subtopology. A member that has more tasks than its quota keeps those that come
+ * first in this order.
  */
 const byPartition = (a: Task, b: Task): number => a.partition - b.partition || compareSubtopologies(a, b);
 /**
@@ -105,7 +106,7 @@ function previousHolders(members: readonly StreamsAssignorMember[], shares: read
 }
 
 /**
- * The maximum number of tasks per member: the remaining tasks divided by the remaining members, rounded up. The limit
+ * The target number of tasks per member: the remaining tasks divided by the remaining members, rounded up. The target
  * is recomputed whenever a member reaches it.
  */
 class Quota {
@@ -204,7 +205,10 @@ function assignStandbys(
   }
 }
 
-/** Returns the least loaded member of the process with the lowest average load per member. */
+/**
+ * Returns the least loaded of the given members. Members are compared by the average load of their process first, and
+ * then by their own load.
+ */
 function leastLoaded(shares: readonly MemberAllocation[]): MemberAllocation | undefined {
   let best: MemberAllocation | undefined;
   for (const share of shares) if (best === undefined || compareLoad(share, best) < 0) best = share;

@@ -41,8 +41,8 @@ export function describeStreamsGroup(group: Group | null, groupId: string): Desc
 }
 
 /**
- * Describes the group's topology. If the topology is ready to run, the description includes its resolved partition
- * counts. Otherwise it shows the topology as the members sent it.
+ * Describes the group's topology. The description has the resolved partition counts if the topology has been resolved
+ * and is ready to run. Otherwise it shows the topology as the first member sent it.
  */
 function describedTopology({ topology, configured }: StreamsGroup): DescribedTopology | null {
   if (configured?.problem === null && configured.subtopologies !== null) {

@@ -1,13 +1,13 @@
-// The state of a streams group (KIP-1071), built from its records: members, topology and target assignment. Every
-// mutation returns an undo function, used if the record cannot be appended. Heartbeats are handled in
+// The state of a streams group (KIP-1071), built from its records: members, topology and target assignment. Applying a
+// record returns an undo function, used if the record cannot be appended. Heartbeats are handled in
 // streams-heartbeat.ts.
 //
-// The first state that applies is the group's state:
+// The group is in the first of these states that applies:
 // - Empty: the group has no members.
-// - NotReady: the topology is not validated yet.
+// - NotReady: the topology cannot run, for example because topics are missing.
 // - Assigning: the group epoch is ahead of the assignment epoch.
 // - Reconciling: a member has not reached its target assignment.
-// - Stable: all members have reached it.
+// - Stable: all members have reached their target assignments.
 
 import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -128,7 +128,7 @@ export class StreamsGroup {
     return this.topology !== null && listRequiredTopics(this.topology).has(topic);
   }
 
-  /** Returns the topic partitions that these tasks read. */
+  /** Returns each task's partition index paired with every input topic of its subtopology. */
   inputPartitionsOf(tasks: TaskSet | TaskEpochs): { topic: string; partition: number }[] {
     return [...tasks].flatMap(([id, numbers]) => {
       const topics = this.topology === null ? [] : subtopologyInputTopics(this.topology, id);
@@ -144,8 +144,8 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // Ignore this member's own tasks that are pending revocation. Once the member reports the revocation, it can then
-    // get the same task in another role immediately, such as standby instead of active.
+    // Count only this member's assigned tasks, not those pending revocation. A member that has just revoked a task can
+    // then immediately get it in another role, such as standby instead of active.
     const isAssignedToSelf = (kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
@@ -177,8 +177,8 @@ export class StreamsGroup {
   }
 
   /**
-   * Throws STALE_MEMBER_EPOCH if the epoch of an offset commit is invalid. An older epoch is accepted if the member has
-   * owned the task of every committed partition since that epoch.
+   * Throws STALE_MEMBER_EPOCH if the epoch of an offset commit is invalid. An older epoch is accepted if, for every
+   * partition in the request, the member has owned the active task since that epoch.
    */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -265,7 +265,8 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // The undo also resets the refresh deadline, so that the next heartbeat detects any rolled-back topic change again.
+    // The undo function also resets `metadataRefreshAtMs`, so that the next heartbeat detects any rolled-back topic
+    // change again.
     return () =>
       void Object.assign(this, {
         ...epochs,

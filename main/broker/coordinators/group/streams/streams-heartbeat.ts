@@ -65,8 +65,8 @@ export class StreamsHeartbeatHandler {
   }
 
   /**
-   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
-   * error message as well as the code.
+   * Handles one heartbeat. A CoordinatorError is returned in the response rather than thrown, so that the client
+   * receives the error message as well as the code.
    */
   heartbeat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     try {
@@ -167,8 +167,8 @@ export class StreamsHeartbeatHandler {
   }
 
   /**
-   * Returns the group's topology, which the first member sets. A later member with an older topology epoch gets the
-   * status STALE_TOPOLOGY. Any other topology change is rejected.
+   * Returns the group's topology, which the first member sets. A member with an older topology epoch gets the status
+   * STALE_TOPOLOGY. A different topology with the same or a newer epoch is rejected.
    */
   #topologyAfter({ group, after, records, status }: StreamsMemberUpdate, requested: Topology | null): Topology {
     const { groupId, topology } = group;
@@ -239,8 +239,8 @@ export class StreamsHeartbeatHandler {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(includesTasks ? toStoredTasksByRole(member.assigned) : {}),
-      // Send 0 if this request creates the group. `group` is then a temporary object, and its endpoint epoch is
-      // discarded.
+      // Send 0 if this request creates the group. `group` is then a temporary object, and the real group that replay
+      // builds starts with endpoint epoch 0.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
         ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())

@@ -1,4 +1,5 @@
-// Membership of streams groups (KIP-1071): leaving, member timers, and removal after a session or revocation timeout.
+// Membership of streams groups (KIP-1071): the size limit, leaving, member timers, and removal after a session or
+// revocation timeout.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
@@ -66,7 +67,7 @@ export class StreamsMembership {
     return resolveStreamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
-  /** Removes the member unless it revokes its tasks within its rebalance timeout. */
+  /** Starts a timer that removes the member unless it revokes its tasks within its rebalance timeout. */
   awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: StreamsGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const group = this.#context.groups.get(groupId);
@@ -91,8 +92,8 @@ export class StreamsMembership {
   }
 
   /**
-   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
-   * coordinator.
+   * Starts the members' timers after the group is loaded or restored by a rollback. Each member gets a full session
+   * timeout to contact this coordinator.
    */
   loaded(group: StreamsGroup): void {
     for (const member of group.members.values()) {

@@ -143,19 +143,19 @@ describe('a joining member', () => {
     expect(await stateOf(harness)).toBe('Stable');
   });
 
-  it('writes no records while it waits for the previous owner of its tasks', async () => {
+  it('writes no records while waiting for the previous owner to revoke tasks', async () => {
     const harness = await withWords(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
-    // The first heartbeat is recorded, because it changes the member's previous epoch.
+    // The first heartbeat after joining still writes a record, because it changes the member's `previousMemberEpoch`.
     await b.beat();
     const recordCount = harness.log.records().length;
     await b.beat();
     expect(harness.log.records()).toHaveLength(recordCount);
   });
 
-  it("is rejected if its id is blank by Java's rule, which includes control characters", async () => {
+  it('is rejected if the member id consists only of control characters', async () => {
     const harness = await withWords(4);
     expect(await new Member(harness, '\u0001').join()).toMatchObject({ errorMessage: "MemberId can't be empty." });
   });
@@ -224,7 +224,7 @@ it('a restarted application sees partitions that were added while it was stopped
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it('a heartbeat assigns tasks for newly added partitions even if the previous attempt could not be written', async () => {
+it("a heartbeat assigns tasks for newly added partitions even if the previous heartbeat's records could not be written", async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();
@@ -303,7 +303,7 @@ describe('heartbeat validation', () => {
     });
   });
 
-  it('accepts the previous epoch if the member reports only tasks assigned to it', async () => {
+  it('accepts the previous epoch if the member reports only tasks from its own assignment', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     await a.join();
@@ -364,7 +364,7 @@ it('a new coordinator restores members, tasks and topology from the log', async 
 });
 
 it.each(Array.from({ length: 20 }, (_, seed) => seed))(
-  'no task is ever active on two members, and all are assigned in the end (seed %i)',
+  'no task is ever active on two members, and every task is eventually assigned (seed %i)',
   async (seed) => {
     const taskCount = 7;
     const harness = await GroupHarness.create(atOnce, seed);

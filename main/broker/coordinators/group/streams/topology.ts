@@ -63,7 +63,7 @@ class Misconfigured extends Error {
 
 const namesShownMax = 3;
 
-/** Returns all topics that must exist before the topology can run. */
+/** Returns the source, repartition source and changelog topics, all of which must exist before the topology can run. */
 export function listRequiredTopics({ subtopologies }: Topology): Set<string> {
   const names = new Set<string>();
   for (const { sourceTopics, repartitionSourceTopics, stateChangelogTopics } of subtopologies) {
@@ -94,8 +94,8 @@ export function isSameTopology(a: Topology, b: Topology): boolean {
 }
 
 /**
- * Resolves the topology against the topics in `image`. Throws STREAMS_INVALID_TOPOLOGY if the topology is invalid
- * regardless of which topics exist.
+ * Resolves the topology against the topics in `image`. Missing or wrongly partitioned topics are reported in the
+ * result's `problem`. A structural error, such as a subtopology without source topics, throws STREAMS_INVALID_TOPOLOGY.
  */
 export function configureTopology(topology: Topology, image: MetadataImage): ConfiguredTopology {
   const { epoch } = topology;
@@ -156,8 +156,8 @@ function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage
 }
 
 /**
- * Computes the partition counts of repartition topics. Unless a count is set explicitly, it is the largest partition
- * count among the inputs of the writing subtopology.
+ * Computes the partition counts of repartition topics, before co-partitioning is applied. A topic without an explicit
+ * count gets the largest count known among the inputs of the subtopology that writes to it.
  */
 function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): Counts {
   const counts: Counts = new Map();
