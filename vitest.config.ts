@@ -1,4 +1,5 @@
-// Unit, data-driven, simulation, process and package tests. Browser tests are configured in playwright.config.ts.
+// Configures the Vitest projects: unit (including simulation), renderer, process and package tests. Browser tests are
+// configured in playwright.config.ts.
 import { defineConfig } from 'vitest/config';
 import { LongestFirstSequencer } from './build/testing/longest-first.ts';
 

@@ -1,5 +1,5 @@
-// Serves the renderer's built files for the browser and Electron shells, with content types and security headers. Paths
-// outside the renderer's directory are rejected.
+// Serves the renderer's built files to a browser or to Electron, with content types and security headers. Paths outside
+// the renderer's directory are rejected.
 
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize, sep } from 'node:path';
@@ -38,7 +38,7 @@ export async function readRendererFile(
     const body = new Uint8Array(await readFile(file));
     return { body, contentType: contentTypes[extname(file)] ?? 'application/octet-stream' };
   } catch {
-    // The path does not exist or is a directory.
+    // The file cannot be read, usually because the path does not exist or is a directory.
     return null;
   }
 }

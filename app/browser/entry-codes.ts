@@ -5,10 +5,7 @@ import { randomBytes } from 'node:crypto';
 
 /** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
-/**
- * The maximum number of unused codes. When there are more, the oldest code is dropped. Only an authorized user can
- * create codes, so another account cannot evict them.
- */
+/** The maximum number of unused codes. When there are more, the oldest is dropped. */
 const codesMax = 64;
 
 export class OneTimeCodes {

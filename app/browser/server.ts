@@ -19,7 +19,7 @@ import { limitUnauthenticatedConnections } from './waiting-connections.ts';
 export type UiServer = {
   /** The UI's URL, including the access token. It can be used any number of times while the app runs. */
   readonly url: string;
-  /** Returns a URL that opens the page only once. */
+  /** Returns a URL with a single-use code, which expires after a few minutes. */
   oneTimeUrl(): string;
   close(): Promise<void>;
 };
@@ -50,8 +50,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // Only the correct token earns a one-time code. An outdated token, such as one from before a restart, still leads
-      // to the page, because the browser may have stored the current token.
+      // Issue a one-time code only for the correct token. With a wrong token, such as one from before a restart,
+      // redirect to the page without a code, because the browser may already have stored the current token.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }
@@ -65,8 +65,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
     exemptFromConnectionLimit(socket);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      // Unsent response bytes do not count towards `bufferedBytesMax`, because one response with a record of many
-      // megabytes does not mean that the client is slow.
+      // The size of the responses that are still being sent. It is exempt from `bufferedBytesMax`, because one response
+      // with a record of many megabytes does not mean that the client is slow.
       let pendingResponseBytes = 0;
       const session = openSession(app, (message) => {
         if (webSocket.bufferedAmount - pendingResponseBytes > bufferedBytesMax) return webSocket.terminate();

@@ -1,6 +1,6 @@
 // Limits the number of unauthenticated connections, so that another local account cannot lock out the user's browser by
-// opening many. When the limit is exceeded, the oldest connection is closed. Connections that have sent no request are
-// closed first.
+// opening many. To make room, it closes the oldest connection that has sent no request, or else the oldest of the
+// others.
 
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';

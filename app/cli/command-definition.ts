@@ -30,8 +30,8 @@ type Subcommand = {
   readonly operands?: string;
   readonly description: string;
   /**
-   * The options that are restricted to this subcommand and any others that list them. All remaining options of the
-   * command are accepted by every subcommand.
+   * The subcommand-specific options that this subcommand accepts. An option that no subcommand lists here is accepted
+   * by all of them.
    */
   readonly options?: readonly string[];
 };

@@ -6,9 +6,12 @@ test.each([
   [false, 'y', 0],
   [true, 'y', 2],
   [true, 'prod eu', 0],
-])('with isProduction %s, answering "%s" to confirmChange gives exit code %i', async (isProduction, answer, code) => {
-  const preview = { text: 'This deletes orders.', json: {}, question: 'Delete 1 topic?' };
-  const run = async (_args: string[], io: CommandConsole): Promise<number> =>
-    (await confirmChange(io, { values: {}, positionals: [] }, { name: 'prod eu', isProduction }, preview)) ? 0 : 1;
-  expect(await runCaptured(run, [], { ask: () => Promise.resolve(answer) })).toMatchObject({ code });
-});
+])(
+  'with isProduction=%s, answering "%s" at the confirmation prompt gives exit code %i',
+  async (isProduction, answer, code) => {
+    const preview = { text: 'This deletes orders.', json: {}, question: 'Delete 1 topic?' };
+    const run = async (_args: string[], io: CommandConsole): Promise<number> =>
+      (await confirmChange(io, { values: {}, positionals: [] }, { name: 'prod eu', isProduction }, preview)) ? 0 : 1;
+    expect(await runCaptured(run, [], { ask: () => Promise.resolve(answer) })).toMatchObject({ code });
+  },
+);

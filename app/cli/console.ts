@@ -48,8 +48,8 @@ export function processConsole(): CommandConsole {
     write: (bytes) =>
       new Promise((resolve) => {
         if (stdout.isTTY) clearProgress();
-        // Only tell the caller to stop writing. The stream's error listener in main.ts reports the error and sets the
-        // exit code.
+        // A failed write only needs to stop the caller. Reporting the error is left to the stream's error listener in
+        // main.ts.
         stdout.write(bytes, (error) => resolve(!error));
       }),
     progress(text) {
@@ -88,7 +88,7 @@ export function printResult(io: CommandConsole, parsed: ParsedArguments, json: u
 export type ChangePreview = {
   /** Describes what would change, and names the cluster. */
   readonly text: string;
-  /** The output of `--dry-run --json`. */
+  /** The fields that `--dry-run --json` prints, in addition to `dryRun`. */
   readonly json: object;
   readonly question: string;
 };

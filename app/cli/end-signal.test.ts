@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import { listenForShutdownSignals } from './end-signal.ts';
 
-test('ignores a Ctrl-C that immediately follows the first, and exits at once on a later one', async () => {
+test('ignores a second Ctrl-C that arrives within milliseconds, but exits at once on a later Ctrl-C', async () => {
   const codes: number[] = [];
   let timeMs = 1000;
   const process = Object.assign(new EventEmitter(), { exit: (code: number) => codes.push(code) });

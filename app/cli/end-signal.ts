@@ -1,4 +1,5 @@
-// Turns SIGINT, SIGTERM and SIGHUP into one promise. A second signal exits the process immediately.
+// A request to shut down, raised by SIGINT, SIGTERM, SIGHUP or a call to `request`. A later signal forces the process
+// to exit.
 
 export type ShutdownSignal = { readonly whenRequested: Promise<void>; request(): void; release(): void };
 
@@ -10,8 +11,8 @@ type Environment = {
 const thisProcess: Environment = { process, nowMs: () => performance.now() };
 
 /**
- * Signals within this interval count as one. A single Ctrl-C can arrive several times: from the terminal, and forwarded
- * by wrappers such as `npm start`.
+ * Signals within this interval after the first are treated as duplicates. A single Ctrl-C can arrive several times:
+ * from the terminal, and forwarded by wrappers such as `npm start`.
  */
 const duplicateSignalWindowMs = 500;
 
@@ -24,7 +25,7 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
     resolveRequested();
   };
   const receive = (): void => {
-    // A second signal exits without stopping the brokers. They exit on their own when their IPC channel closes.
+    // Force the exit without stopping the brokers. They exit on their own when their IPC channel closes.
     if (requestedMs !== null && nowMs() - requestedMs > duplicateSignalWindowMs) process.exit(130);
     request();
   };

@@ -1,5 +1,5 @@
-// Defines the options and help of `highwater fault add`, and converts the options into a fault. Everything here is
-// derived from the table of fault kinds.
+// Defines the options and help of `highwater fault add`, and converts the options into a fault. Most of this is derived
+// from the table of fault kinds.
 
 import {
   type FaultParameter,
@@ -55,7 +55,7 @@ export const faultKindsHelp = [
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
 ].join('\n');
 
-/** Returns a kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
+/** Returns a fault kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
 export function faultKindSynopsis(kind: FaultKind): string {
   const { on, amounts, requiresAnyParameter } = faultKindDefinition(kind);
   const kindOptions = Object.values(amounts).map((amount) => {

@@ -23,14 +23,14 @@ test('the overview names every command and fits a terminal of 80 by 24 character
 });
 
 test.each<[string, CommandDefinition]>(Object.entries(commands))(
-  'the help of %s names exactly the options it accepts',
+  'the help for the %s command lists exactly the accepted options',
   (name, command) => {
     const named = new Set(formatHelp(name).match(/(?<=--)[a-z][a-z-]*/g));
     expect(named).toEqual(new Set(Object.keys(command.options)));
   },
 );
 
-test('app accepts every option of up', () => {
+test('the app command accepts every option of the up command', () => {
   expect(Object.keys(commands.app.options)).toEqual(expect.arrayContaining(Object.keys(commands.up.options)));
 });
 
@@ -52,7 +52,7 @@ test('a usage error is two lines even if it quotes a value with a line break', (
   );
 });
 
-test('bash completion offers the names from the cluster without evaluating them', () => {
+test('bash completion offers names from the cluster without running shell syntax in a name', () => {
   const script = `${generateCompletionScript('bash')}
     highwater() { printf '%s\\n' billing 'b$(echo x)' other; }
     COMP_WORDS=(highwater group describe b); COMP_CWORD=3; _highwater; printf '%s\\n' "\${COMPREPLY[@]}"`;

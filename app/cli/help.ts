@@ -70,8 +70,8 @@ function wrap(text: string, indent: number): string[] {
 }
 
 /**
- * Returns a command's options and subcommands for shell completion. Every lower-case word in a usage line is taken to
- * be a subcommand.
+ * Returns a command's options and subcommands for shell completion. Every word in a usage line that starts with a
+ * lower-case letter is taken to be a subcommand.
  */
 function completionWords({ forms, options }: CommandDefinition): string {
   const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));

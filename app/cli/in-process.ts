@@ -1,5 +1,5 @@
-// Returns a client for a cluster hosted in this process. Its requests are validated in the same way as those from the
-// UI.
+// Returns a client that calls a cluster's API within this process. Its requests are validated in the same way as those
+// from the UI.
 
 import { errorResponseToClusterError } from '../../main/cluster/cluster-error.ts';
 import { ContractClient } from '../../main/contract/client.ts';

@@ -22,8 +22,8 @@ export type CliClusterConnection = {
 
 type OpenOptions = {
   /**
-   * If true, the connection rejects every request that would change the cluster. False does not override the read-only
-   * setting of a saved connection.
+   * If true, the connection rejects every request that would change the cluster. A connection that was saved as
+   * read-only rejects them regardless of this option.
    */
   readonly readOnly: boolean;
   /**

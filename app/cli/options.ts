@@ -1,4 +1,4 @@
-// Reads and checks the values of options that several commands share.
+// Reads and checks the values of options that several commands share, and locates the files that ship with Highwater.
 
 import { readFileSync } from 'node:fs';
 import { homedir, hostname } from 'node:os';

@@ -1,4 +1,5 @@
-// Shuts a cluster down when the program that started it ends, so that a killed test runner leaves nothing behind.
+// Detects that the program which started this one has ended or has closed standard input. The cluster can then shut
+// down, so that a killed test runner leaves nothing behind.
 
 import { fstatSync } from 'node:fs';
 import { isProcessRunning, lookUpProcess } from '../../main/runtime/node/process-table.ts';
@@ -6,7 +7,10 @@ import { UsageError } from './usage.ts';
 
 /** The parent process is polled, because there is no portable notification of a parent's exit. */
 const pollIntervalMs = 500;
-/** Matches wrapper processes that only forward a command: `npx highwater`, `npm run kafka` and the shell in between. */
+/**
+ * Matches wrapper processes that only forward a command, such as `npx highwater`, `npm run kafka` and the shell in
+ * between.
+ */
 const wrapperCommand =
   /^(?:npm|npx|pnpm|yarn) |\b(?:npm|npx|pnpm|yarn)(?:-cli)?\.c?js\b|^\S*sh -c \S*(?:highwater|npm|npx)\b/;
 

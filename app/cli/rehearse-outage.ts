@@ -39,7 +39,7 @@ export function planRehearsals(report: CheckReport, subject: RehearsalSubject, w
 }
 
 /**
- * Runs the rehearsals and prints their results, unless `isJson` is set. Returns whether every run matched its
+ * Runs the rehearsals, and prints their results unless `isJson` is set. Returns whether every run matched its
  * prediction, and the fields for the command's JSON output. If a signal cancels a run, removes its clone and throws
  * ClusterError.
  */

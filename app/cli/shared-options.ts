@@ -9,7 +9,7 @@ export const dataOption = valueOption(
 export const jsonOption = flagOption('prints the result as JSON');
 export const registryOption = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
 
-/** The options that give the credentials for `--bootstrap`. */
+/** The security options for `--bootstrap`: protocol, login and certificates. */
 export const loginOptions = {
   protocol: valueOption(
     'NAME',

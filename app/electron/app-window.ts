@@ -68,8 +68,8 @@ export class AppWindow {
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(windowPlacementToSave(window, bounds)));
     window.on('closed', onClosed);
-    // Start quitting, but do not delay a Windows shutdown or logout, which would prompt the user. Acknowledged records
-    // are safe even if Windows kills the brokers.
+    // Windows is shutting down or logging out. Start quitting, but do not ask Windows to wait, because it would then
+    // prompt the user. Acknowledged records are safe even if Windows kills the brokers.
     window.on('query-session-end', onSessionEnd);
     window.webContents.on('render-process-gone', (_event, details) => {
       if (details.reason !== 'clean-exit') this.#recover(window, details.reason);
@@ -81,7 +81,10 @@ export class AppWindow {
     return this.#window.isFocused();
   }
 
-  /** The page's current URL hash. It is read from the page because the user can navigate without the main process. */
+  /**
+   * The page's current URL hash. It is read from the page, because navigation inside the page does not involve the main
+   * process.
+   */
   get hash(): string {
     const url = this.#window.webContents.getURL();
     return url.startsWith(pageOrigin) ? new URL(url).hash : this.#address;

@@ -8,7 +8,7 @@ import type { ShellSettings } from './shell-settings.ts';
 export type AppWindowsOptions = {
   readonly settings: ShellSettings;
   readonly preload: string;
-  /** The ID of the app's default cluster, which a URL shows when it names no workspace. */
+  /** The ID of the app's default cluster. A window shows this cluster when its URL names no workspace. */
   readonly homeId: string;
   /** Returns the route that was open last, or null if there is none or its cluster no longer exists. */
   lastRoute(): Route | null;
@@ -30,7 +30,7 @@ export class AppWindows {
     return focused === null ? null : this.#workspaceOf(focused);
   }
 
-  /** The workspace of the focused window, or else of the first window, or else the home workspace. */
+  /** The workspace of the focused window. Falls back to that of the first window, and then to the default cluster. */
   get currentId(): string {
     const [first] = this.#windows;
     const window = this.#focused ?? first;
@@ -47,7 +47,7 @@ export class AppWindows {
 
   /**
    * Brings the window of `currentId` to the front, and navigates to `hash` unless it is null. If no window is open and
-   * `hash` is null, opens the screen that the user last viewed.
+   * `hash` is null, tries to reopen the screen that the user last viewed.
    */
   showCurrent(hash: string | null = null): void {
     const last = hash === null && this.#windows.size === 0 ? this.#options.lastRoute() : null;

@@ -41,7 +41,7 @@ test('raises an alert for a broker that exits unexpectedly, but not for one that
   expect(alertsForEvent(died(true))).toEqual([]);
 });
 
-test('raises an alert with the verdict when a drill ends, but not while it runs', () => {
+test('raises an alert with the result of a drill only after the drill has ended', () => {
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
   expect(alertForFinishedDrill(progress)).toBeNull();
   expect(alertForFinishedDrill({ ...progress, state: 'failed', isOver: true })).toEqual({

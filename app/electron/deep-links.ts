@@ -6,7 +6,10 @@ import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 export const deepLinkScheme = 'highwater';
 
 export type DeepLink = {
-  /** The cluster's ID, name or directory name, or null for the cluster in the current window. */
+  /**
+   * The workspace ID, name, directory name or Kafka cluster ID of the cluster to show. Null means the cluster in the
+   * current window.
+   */
   readonly cluster: string | null;
   /** The route as a URL hash, for example `#/topics/orders`. */
   readonly hash: string;

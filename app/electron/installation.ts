@@ -28,7 +28,8 @@ export function downloadPageUrl(updateConfig: string): string | null {
 
 export async function canInstallUpdates(): Promise<boolean> {
   if (process.platform === 'darwin') return isSignedWithCertificate(process.execPath);
-  // Never install updates of a Debian package. That needs root, so the app would prompt for a password on quitting.
+  // Do not install updates if the app came from a Debian package. That needs root, so the app would prompt for a
+  // password on quitting.
   const packageType = join(process.resourcesPath, 'package-type');
   return !existsSync(packageType) || readFileSync(packageType, 'utf8').trim() !== 'deb';
 }

@@ -32,8 +32,8 @@ function lockDownSession(appSession: Session): void {
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
   appSession.setDevicePermissionHandler(() => false);
-  // Block requests to other origins. The app's content security policy does the same, but this filter would also apply
-  // to a foreign page.
+  // Block requests to other origins, except internal URLs such as `devtools:`. Unlike the app's content security
+  // policy, this filter would also apply to a foreign page.
   appSession.webRequest.onBeforeRequest(({ url }, callback) =>
     callback({ cancel: !isAppUrl(url) && !isInternal(url) }),
   );

@@ -32,7 +32,7 @@ describe.skipIf(process.platform === 'win32')('readLoginShellEnvironment', () =>
     expect(Object.keys(variables).filter((name) => /^(ELECTRON|HIGHWATER|PWD)/.test(name))).toEqual([]);
   });
 
-  test('neither waits for nor kills a background process that keeps the output open', async () => {
+  test('succeeds although a background process keeps the output open, and leaves that process running', async () => {
     const variables = await readWithProfile('sleep 600 & echo $! > "$HOME/pid"; export AGENT=started');
     expect(process.kill(savedPid(), 'SIGKILL')).toBe(true);
     expect(variables['AGENT']).toBe('started');

@@ -1,6 +1,7 @@
 // Reads the environment of the user's login shell. An app that is started from the Finder or a desktop launcher does
 // not inherit it, so the user's programs are not on its PATH and exported credentials are missing. Like VS Code, this
-// runs an interactive login shell that prints its environment as JSON between two random markers.
+// runs an interactive login shell that prints its environment as JSON. Random delimiters separate the JSON from the
+// shell's other output.
 
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -59,7 +60,8 @@ function printEnvironment(shell: string, env: NodeJS.ProcessEnv, timeoutMs: numb
     env: {
       ...env,
       HIGHWATER_ENV_EXECUTABLE: process.execPath,
-      // The script removes itself from the environment, so that the JSON does not contain the marker.
+      // The script deletes its own variable first. Otherwise the JSON would contain the script, and with it the
+      // delimiter.
       HIGHWATER_ENV_SCRIPT: `delete process.env.HIGHWATER_ENV_SCRIPT; '${marker}' + JSON.stringify(process.env) + '${marker}'`,
     },
     // With no input and no controlling terminal, a prompt in a startup file fails instead of waiting.

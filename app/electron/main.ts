@@ -40,7 +40,7 @@ async function start(): Promise<void> {
     );
     return app.quit();
   }
-  // On macOS, a link or file that launches the app arrives as an event before the app is ready.
+  // Null until the app is ready. On macOS, a link or file that launches the app arrives before that, so it is queued.
   let shell: DesktopShell | null = null;
   const pendingOpens: ((ready: DesktopShell) => void)[] = [];
   const openWith = (event: { preventDefault(): void }, open: (ready: DesktopShell) => void): void => {
@@ -69,8 +69,8 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveRendererFiles(join(distDir, 'renderer'));
-  // Load the login shell's variables only now. Otherwise a variable such as $HIGHWATER_HOME would affect the data
-  // directories only if the shell happened to start fast enough.
+  // Load the login shell's variables only after the data directories have been chosen. Otherwise a variable such as
+  // $HIGHWATER_HOME would take effect only if the shell happened to start fast enough.
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });

@@ -94,7 +94,7 @@ export function buildAppMenuTemplate(
           click: ({ checked }) => actions.setNotifies(checked),
         },
         separator,
-        // Each workspace opens in its own window.
+        // Each saved cluster or connection has an item that shows its window.
         ...workspaces.map(({ id, name }) => ({
           id: `workspace-${id}`,
           label: name.replaceAll('&', '&&'),

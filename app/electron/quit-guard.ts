@@ -1,8 +1,9 @@
 // Intercepts quitting: asks what to do with the running brokers, shuts them down cleanly, and then lets the app exit.
 // Brokers cannot outlive the app, so "Keep running" closes the windows and leaves the app in the tray.
 //
-// The phases are `running`, `asking`, `stopping` and `stopped`. The guard returns from `asking` to `running` if the
-// user cancels or keeps the app in the tray. It skips `asking` when no confirmation is needed or no user can respond.
+// The phases are `running`, `asking` (the dialog is open), `stopping` and `stopped`. Canceling, or keeping the app in
+// the tray, returns from `asking` to `running`. `asking` is skipped when no confirmation is needed or no user can
+// respond.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { ShellSettings } from './shell-settings.ts';

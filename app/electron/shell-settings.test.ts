@@ -24,7 +24,7 @@ test('restores saved window bounds separately for each workspace', () => {
   expect([again.placementOf('default'), again.placementOf('orders')]).toEqual([placement(1), placement(2)]);
 });
 
-test('keeps only the 100 most recently saved windows', () => {
+test('keeps the bounds of only the 100 most recently saved windows', () => {
   const settings = new ShellSettings(path, 'default');
   for (let number = 0; number < 120; number++) settings.rememberPlacement(`workspace-${number}`, placement(number));
   const { windows } = JSON.parse(readFileSync(path, 'utf8')) as { windows: object };

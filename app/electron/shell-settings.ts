@@ -27,8 +27,8 @@ export class ShellSettings {
   #updates = true;
 
   /**
-   * `homeId` identifies the default cluster. The file stores its window bounds under `window`, and all others under
-   * `windows`.
+   * `homeId` identifies the default cluster. The file stores the default cluster's window bounds under `window`, and
+   * those of all other clusters under `windows`.
    */
   constructor(path: string, homeId: string) {
     this.#path = path;
@@ -42,7 +42,7 @@ export class ShellSettings {
       this.#notifies = stored?.notifies !== false;
       this.#updates = stored?.updates !== false;
     } catch {
-      // The file does not exist yet or is corrupted. Keep the defaults.
+      // The file is missing, unreadable or corrupted. Keep the defaults.
     }
   }
 

@@ -90,7 +90,10 @@ export class DesktopShell {
     else this.openFile(resolve(directory, file));
   }
 
-  /** Opens the link's route in the window of the cluster that it names, or in the current window if it names none. */
+  /**
+   * Opens the link's route in the window of the cluster that it names, or in the current window if it names none. Shows
+   * a notification if the named cluster does not exist.
+   */
   openLink(link: DeepLink | null): void {
     if (link === null || link.cluster === null) return this.#windows.showCurrent(link?.hash ?? null);
     const named = this.#workspaceNamed(link.cluster);
@@ -100,7 +103,7 @@ export class DesktopShell {
     this.#notify({ title: 'Cluster not found', body }, () => this.#windows.showCurrent());
   }
 
-  /** Finds a workspace by its ID, name, directory name or cluster ID. */
+  /** Finds a workspace by its own ID, name, directory name or Kafka cluster ID. */
   #workspaceNamed(name: string): WorkspaceView | null {
     const { workspaces } = this.#workspaces.list();
     const isNamed = ({ id, dataDir, figures, ...workspace }: WorkspaceView): boolean =>
@@ -207,7 +210,10 @@ export class DesktopShell {
     }
   }
 
-  /** Skips the notification if the cluster's window is focused, because the user already sees the event there. */
+  /**
+   * Shows the alert if notifications are enabled, unless the cluster's window is focused and the user already sees the
+   * event there.
+   */
   #notifyIfUnfocused(alert: WorkspaceAlert): void {
     if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId)
       this.#notify(alert, () => this.#windows.show(alert.workspaceId, alert.hash));

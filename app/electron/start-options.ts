@@ -1,5 +1,5 @@
-// Parses the desktop app's command line, which takes the same options as `highwater app`. Unknown options are ignored
-// because Chromium's switches are on the same command line.
+// Parses the desktop app's command line, which takes the cluster options of `highwater app`. Unknown options are
+// ignored, because Chromium's switches are on the same command line.
 
 import { parseArgs } from 'node:util';
 import { commands } from '../cli/command-table.ts';

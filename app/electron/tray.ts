@@ -1,5 +1,5 @@
-// The tray icon and its menu, which show the default cluster's state even when no window is open. The icons for the
-// states differ in shape, so that they do not rely on color.
+// The tray icon and its menu, which show the default cluster's state even when no window is open. The icons differ in
+// shape, so that they do not rely on color.
 
 import { join } from 'node:path';
 import { Menu, nativeImage, Tray } from 'electron';

@@ -1,5 +1,5 @@
 // Adds the login shell's variables to the app's environment in the background. The window and the default cluster start
-// without waiting for the shell. Only requests that run the user's programs or read credentials wait for it.
+// without waiting for the shell. Only requests that may run the user's programs or read credentials wait for it.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { AppApi } from '../../main/contract/host.ts';

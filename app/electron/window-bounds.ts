@@ -1,4 +1,4 @@
-// Validates saved window bounds against the screens that are currently connected. Does no I/O.
+// Saves and restores window bounds, fitting them to the screens that are currently connected. Does no I/O.
 
 import { isDeepStrictEqual } from 'node:util';
 

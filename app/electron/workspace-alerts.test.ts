@@ -95,7 +95,7 @@ test('subscribes once to a new cluster and unsubscribes from a deleted one', () 
   expect(alerts).toHaveLength(1);
 });
 
-test('raises one alert when a cluster fails, and none for a cluster that had already failed', () => {
+test('raises one alert when a cluster fails, and no alert for a cluster that had already failed', () => {
   const { app, told: alerts } = following(['home', 'starting'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);

@@ -1,5 +1,5 @@
-// Splits the `options` input of action.yml into arguments at whitespace, except inside quotes. Only whitespace and
-// quotes are special, so passwords and paths pass through unchanged.
+// Splits the `options` input of action.yml into arguments at whitespace, except inside quotes. Backslashes and `$` have
+// no special meaning, so passwords and paths can contain them.
 
 const quoted = `(?<![^\\s=])(?:"([^"]*)"|'([^']*)')`;
 const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');

@@ -1,6 +1,6 @@
-// Bundles all code that runs on Node into dist/, one file per entry point, so that a broker starts in 0.1 s.
-// Dependencies are bundled too, because resolving modules slows the start. The exceptions are listed in `external`,
-// mostly packages with native or WebAssembly parts.
+// Bundles all code that runs on Node into dist/, one file per entry point, so that a broker starts in 0.1 s. Most
+// dependencies are bundled too, because resolving modules slows the start. `external` lists the exceptions, such as
+// packages with native or WebAssembly parts.
 import { build } from 'esbuild';
 import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,9 +41,9 @@ const common = {
 };
 
 /**
- * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` builds for npm, without
- * source maps and without the desktop app. If the desktop bundle existed, npm would always pack it, because it is the
- * `main` file in package.json.
+ * Builds the Node entry points and resolves with the paths of all bundled modules. `isPackage` builds for npm, without
+ * source maps and without the desktop app. The desktop bundle must not exist then, because npm always packs the `main`
+ * file of package.json.
  */
 export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])

@@ -9,7 +9,8 @@ import { Script } from 'node:vm';
 
 const bundle = fileURLToPath(import.meta.url).replace(/\.js$/, '.cjs');
 const bytecode = bundle.replace(/\.cjs$/, `-${process.arch}-${process.versions.v8}.bytecode`);
-// Bundles are plain ASCII, so reading them as latin1 is safe and skips UTF-8 decoding.
+// The build escapes all non-ASCII characters in these bundles, so reading them as Latin-1 is safe and skips UTF-8
+// decoding.
 const script = new Script(`(function (require, __filename) {${readFileSync(bundle, 'latin1')}\n})`, {
   filename: bundle,
   cachedData: existsSync(bytecode) ? readFileSync(bytecode) : undefined,

@@ -17,7 +17,7 @@ export function createModuleCollectorPlugin(/** @type {Set<string>} */ modules) 
   };
 }
 
-/** Writes the name, version and license text of each package that contains one of `modules`. */
+/** Writes a file with the name, version and license text of each package that contains one of `modules`. */
 export function writeLicenses(root, modules, target) {
   const folders = new Set(modules.map((module) => findPackageDirectory(root, module)).filter((each) => each !== null));
   const texts = [...folders].sort().map((folder) => {

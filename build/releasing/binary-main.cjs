@@ -1,5 +1,5 @@
-// The entry point of the single executable. It unpacks Highwater's files once per version and runs the command line. If
-// its arguments name the broker script, it runs a broker instead.
+// The entry point of the single executable. It unpacks Highwater's files on the first run of each build, and runs the
+// command line. If its arguments name the broker script, it runs a broker instead.
 const { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
 const { homedir } = require('node:os');

@@ -1,5 +1,6 @@
 // Builds dist/ for the npm package. npm runs this before `npm pack`, and when it installs Highwater from a git URL or a
 // folder. `npm install` in the checkout itself builds nothing, because `npm start` and `npm test` do their own build.
+//
 // This script may run before node_modules exists, so it imports no packages. It prints to stderr, because stdout
 // carries npm's own output.
 import { spawnSync } from 'node:child_process';

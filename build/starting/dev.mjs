@@ -1,5 +1,5 @@
-// `npm run dev`: runs the app for development. Changes to the page appear immediately. A change to the engine rebuilds
-// it and restarts the cluster with the same data. `-- --fixture large` shows a fixture in place of a real cluster
+// `npm run dev`: runs the app for development. Changes to the page appear immediately. A change to the backend rebuilds
+// and restarts it, by default with the same data. `-- --fixture large` shows sample data in place of a real cluster
 // (renderer/dev/fixture-world.ts lists the names). Other options are passed to `highwater app`.
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
@@ -22,7 +22,7 @@ let engine = null;
 /** The port of the backend process. It is reused across restarts, because Vite's proxy points at it. */
 let enginePort = 0;
 
-/** Starts the engine and resolves with its URL, which includes the access token. */
+/** Starts the backend process and resolves with its URL, which includes the access token. */
 async function start() {
   if (scenario === null) await bundleNodeEntryPoints();
   const command =
@@ -64,7 +64,7 @@ async function stop() {
 const first = await start();
 enginePort = Number(first.port);
 const target = `http://127.0.0.1:${enginePort}`;
-// Rewrite the Origin header when proxying, because the engine accepts requests only from its own origin.
+// Rewrite the Origin header when proxying, because the backend accepts API requests only from its own origin.
 const toEngine = { target, changeOrigin: true, ws: true, rewriteWsOrigin: true, headers: { origin: target } };
 const vite = await createServer({
   configFile: join(root, 'renderer/vite.config.ts'),
@@ -88,7 +88,7 @@ const page = vite.resolvedUrls?.local[0] ?? '';
 console.log(`\nThe page is at ${page}${first.search}`);
 
 /**
- * True while the engine restarts. Restarts never overlap: a source change during a restart triggers one more restart
+ * True while the backend restarts. Restarts never overlap: a source change during a restart triggers one more restart
  * afterwards.
  */
 let restarting = false;

@@ -55,8 +55,8 @@ function cachedFailure(file, version) {
 }
 
 /**
- * Adds the proxy variables to the installer's environment. Electron's installer does not read npm's proxy settings, and
- * uses a proxy only when proxy support is enabled explicitly.
+ * Adds the proxy variables to the installer's environment, if a proxy is configured. Electron's installer does not read
+ * npm's proxy settings, and uses a proxy only when proxy support is enabled explicitly.
  */
 function withProxy(env) {
   const npmProxies = {
@@ -71,7 +71,7 @@ function withProxy(env) {
 
 /**
  * Runs Electron's installer. The result's `reason` is null on success. `isFinal` is true for a failure that the next
- * `npm start` should not retry; an interrupted download is retried.
+ * `npm start` should not retry, such as a wrong checksum.
  */
 function install(script, onProgress) {
   return new Promise((resolve) => {

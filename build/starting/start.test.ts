@@ -103,7 +103,7 @@ test('the first start downloads Electron and shows progress, and the second need
   expect(requests).toHaveLength(1);
 });
 
-test('a download that the server refuses falls back to the browser and is not retried', async () => {
+test('falls back to the browser if the server refuses the download, and does not retry on the next start', async () => {
   respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
@@ -115,7 +115,7 @@ test('a download that the server refuses falls back to the browser and is not re
   expect(requests).toHaveLength(1);
 });
 
-test('an interrupted download opens the browser and is retried by the next start', async () => {
+test('falls back to the browser if the download is interrupted, and retries on the next start', async () => {
   respond = (response, bytes) => {
     response.writeHead(200, { 'content-length': bytes.length });
     response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy());

@@ -25,7 +25,10 @@ function branchPoint(root) {
   return 'HEAD';
 }
 
-/** Lists the files that differ from the revision `since`, including uncommitted and untracked ones. */
+/**
+ * Lists the files that differ from the revision `since`, including uncommitted and untracked ones, but not deleted
+ * ones.
+ */
 export function listChangedFiles(root, since = branchPoint(root)) {
   return [
     ...gitFiles(root, 'diff', '--name-only', since, '--'),

@@ -21,7 +21,7 @@ for (const [path, text] of Object.entries(files)) {
   writeFileSync(join(root, path), text);
 }
 
-test('a changed source file selects the unit tests that import it, but no tests under tests/', () => {
+test('a changed source file selects the unit tests that import the file, but no tests under tests/', () => {
   expect(selectTestsForChangedFiles(root, ['main/log/segment.ts'])).toEqual([
     'app/cli/dump.test.ts',
     'main/log/segment.test.ts',

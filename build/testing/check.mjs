@@ -1,5 +1,5 @@
-// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but limits the
-// formatting check, lint and tests to the files changed since REV. Without --since, it covers all unpushed changes.
+// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but focuses the
+// formatting check, lint and tests on the files changed since REV. Without --since, it covers all unpushed changes.
 import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';

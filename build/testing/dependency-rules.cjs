@@ -8,8 +8,8 @@ const main = (...places) => `^main/(${places.join('|')})/`;
 const brokerContract = '^main/broker/contract\\.ts$';
 
 /**
- * The subfolders of each folder, from the lowest to the highest. A folder may import only from the siblings before it,
- * which rules out cycles between them.
+ * For each parent folder, its subfolders from the lowest layer to the highest. A subfolder must not import from a
+ * sibling that is listed after it, which rules out cycles between them. Tests are exempt.
  */
 const layers = {
   main: 'core runtime wire broker serde contract cluster registry connect rehearsal host',
@@ -142,7 +142,8 @@ module.exports = {
         pathNot: [
           tests,
           '^main/runtime/node/',
-          // These test helpers are exempt because they build and read the files of the import tests.
+          // These test helpers are exempt because they build and read the sample files with which the record importer
+          // is tested.
           '^main/serde/.*\\.test-(kit|data)\\.ts$',
           '^main/broker/process\\.ts$',
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',

@@ -1,5 +1,5 @@
-// The stages that both `npm test` and `npm run check` run. A stage that has a `paths` parameter checks the whole tree
-// when no paths are given.
+// The stages, such as building, formatting and linting, that `npm test` and `npm run check` have in common. A stage
+// that has a `paths` parameter checks the whole tree when no paths are given.
 import { resolveDependencyExecutable, runCheckCommand } from './stage-runner.mjs';
 
 export const sharedStages = {

@@ -1,5 +1,6 @@
-// Runs the stages of `npm test` and `npm run check`, and prints their combined result. A failed stage does not stop
-// the others, so one run reports every problem. The last line is `N passed, N failed`.
+// Runs the stages of `npm test` and `npm run check`, and prints their combined result. A stage is one named check or
+// test suite. A failed stage does not stop the others, so one run reports every problem. The last line is `N passed, N
+// failed`.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { constants, freemem, setPriority, tmpdir } from 'node:os';
@@ -74,7 +75,7 @@ export async function runCheckCommand(title, command, args) {
   else fail(title);
 }
 
-/** Runs a test runner and counts the tests in its JSON report. A crash or an empty report counts as one failure. */
+/** Runs a test runner and counts the tests in its JSON report. A crash or an empty report also fails the run. */
 async function suite(title, command, args, reportFile, parseReport, options) {
   const code = await run(title, command, args, options);
   if (!existsSync(reportFile)) return fail(`${title}: no report`);
@@ -100,8 +101,9 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages, prints the summary and exits. The steps run one after another. Within a step, the lists of stage
- * names run in parallel. For example, the step `[['a', 'b'], ['c']]` runs a and then b, in parallel with c.
+ * Runs the stages, prints the summary and exits. `steps` gives the order. Steps run one after another, and each step
+ * holds lists of stage names that run in parallel. For example, the step `[['a', 'b'], ['c']]` runs a and then b, in
+ * parallel with c.
  * @param {Record<string, () => Promise<unknown>>} stages
  * @param {string[][][]} steps
  */

@@ -16,8 +16,8 @@ function causeOf(message) {
 }
 
 /**
- * Summarizes a Vitest JSON report. A skipped test counts as failed, unless it is tagged `@extended`, because `npm test`
- * skips those on purpose. A file that fails outside its tests, for example on import, also counts as a failure.
+ * Summarizes a Vitest JSON report. A skipped test counts as failed. The exception is a test tagged `@extended`, which
+ * `npm test` skips on purpose. A file that fails outside its tests, for example on import, also counts as a failure.
  */
 export function summarizeVitestReport(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {

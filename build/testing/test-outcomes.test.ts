@@ -30,7 +30,7 @@ test("a test that was skipped because a hook failed reports the hook's error", (
   ]);
 });
 
-test('a skipped @extended test is not a failure, but a failed @extended test is', () => {
+test('an @extended test counts as a failure when it fails, but not when it is skipped', () => {
   const slow = (status: string) => ({ fullName: `${status} @extended`, status });
   const { failures } = summarizeVitestReport(file('failed', '', slow('skipped'), slow('failed')), root);
   expect(failures.map(({ name }) => name)).toEqual(['main/a.test.ts: failed @extended']);

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/typescript', import.meta.url));
 mkdirSync(cache, { recursive: true });
-/** The URLs of the folders whose files these hooks compile, or null for all files. */
+/** The URLs of the folders whose TypeScript files these hooks compile, or null for all folders. */
 let folders = null;
 
 export function initialize(only) {

@@ -38,7 +38,7 @@ describe('parseBrokerSettings', () => {
   });
 
   it.each(['create.topic.policy.class.name', 'alter.config.policy.class.name', 'client.quota.callback.class'])(
-    'rejects a plugin class that it cannot load: %s',
+    'rejects a plugin class in %s, because Java classes cannot be loaded',
     (name) => {
       expect(refusalOf({ [name]: 'org.example.Policy' })).toMatch(
         `Invalid value org.example.Policy for configuration ${name}: Class org.example.Policy could not be found.`,

@@ -1,5 +1,5 @@
-// Validates a broker's settings and derives the typed configuration of each component. The names, defaults and
-// validation rules are Kafka's (see metadata/configs).
+// Validates a broker's settings, and derives the typed configuration of Raft, replication and the listeners. The names,
+// defaults and validation rules follow Kafka's (see metadata/configs).
 
 import { errorMessage } from '../core/error-message.ts';
 import { resolveAssignorNames } from './coordinators/group/target-assignment.ts';

@@ -1,5 +1,6 @@
-// This broker's connections to other brokers. Each purpose, such as fetching or writing markers, has its own
-// connections. A connection handles requests in order, so a long poll on a shared one would block all other requests.
+// This broker's connections to other brokers. Each purpose, such as fetching or writing transaction markers, has its
+// own connections. A connection handles requests in order, so a long poll on a shared one would block all other
+// requests.
 
 import type { BrokerId } from '../core/ids.ts';
 import { NodeConnections, type NodeConnectionsOptions } from '../wire/net/node-connections.ts';

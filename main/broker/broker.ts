@@ -1,9 +1,8 @@
 // Assembles one node, which is both a broker and a controller. Real processes and the simulation run the same code,
 // because all nondeterminism comes from the Runtime.
 //
-// Startup opens the log directories, joins the quorum, catches up on the metadata log, registers with the active
-// controller, loads its replicas and groups, and serves clients once it is unfenced. `shutdown` stops the components in
-// reverse order.
+// Startup opens the log directories, joins the quorum, registers with the active controller, catches up on the metadata
+// log, and loads the replicas and groups. Then the broker asks to be unfenced.
 
 import type { AccessControl } from './access/access.ts';
 import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
@@ -50,8 +49,8 @@ import type { MissingNativeLibrary } from '../wire/records/native-library.ts';
 
 export type RunningBroker = {
   /**
-   * Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file.
-   * `onClosingLogs` is called when only the disk work is left.
+   * Shuts down cleanly: tries to move leadership away if `controlled.shutdown.enable` is set, flushes the logs and
+   * writes the clean-shutdown file. `onClosingLogs` is called when only the disk work is left.
    */
   shutdown(onClosingLogs?: () => void): Promise<void>;
   /**
@@ -209,9 +208,9 @@ class BrokerNode implements RunningBroker {
     });
     this.#telemetry = this.#createTelemetry();
     reporting.telemetry = this.#telemetry;
-    // Report soon after any replica changes. Otherwise the first append to an idle broker would be reported up to two
-    // seconds late. The simulation sets the interval to 0 and skips this, because it would send a report for every
-    // append.
+    // Send telemetry soon after any replica changes. Otherwise the first append to an idle broker would be reported up
+    // to two seconds late. Skip this if the interval is 0, as in the simulation, because every append would then send a
+    // report.
     if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
   }
 
@@ -253,8 +252,8 @@ class BrokerNode implements RunningBroker {
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
-      // Moving partition leadership away needs an active controller. If there is none, give up after about the time
-      // that a controller election takes.
+      // Moving partition leadership away needs an active controller. Allow enough time for a controller election, and
+      // then give up.
       const { fetchTimeoutMs, electionTimeoutMs } = readRaftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();

@@ -6,8 +6,8 @@ import type { JournalEvent } from '../core/journal.ts';
 import type { BrokerFaults, PeerBrokerPorts } from '../runtime/faulty/broker-faults.ts';
 
 /**
- * The startup configuration of a broker process. The configuration is stored in a JSON file, whose path is the only
- * command-line argument of the process.
+ * The startup configuration of a broker process. It is stored in a JSON file, whose path is passed to the process as an
+ * argument.
  */
 export type BrokerProcessConfig = {
   /** Kafka properties as in server.properties, such as node.id, listeners, controller.quorum.voters and log.dirs. */
@@ -42,7 +42,7 @@ export type BrokerProcessConfig = {
 export type BrokerCommand =
   /** Controlled shutdown: move leadership away, flush, write the clean-shutdown file and exit with code 0. */
   | { readonly type: 'shutdown' }
-  /** Makes the broker exit immediately with code 0, because the whole cluster is being stopped and its data deleted. */
+  /** Makes the broker exit immediately with code 0. Sent instead of `shutdown` when the data will not be kept. */
   | { readonly type: 'end' }
   /**
    * Notifies the broker that a majority of the voters has stopped permanently, so its shutdown should not wait for a
@@ -61,16 +61,18 @@ export type BrokerCommand =
    * of a connection.
    */
   | { readonly type: 'neighbours'; readonly neighbours: PeerBrokerPorts }
-  /** Drops the message that this `hold` fault has intercepted, and breaks its connection. */
+  /** Drops the request or response that this injected `hold` fault is delaying, and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
   /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */
   | { readonly type: 'check-retention'; readonly topic: string }
-  /** Simulates a power loss: roll the files back to their synced state and terminate immediately. */
+  /**
+   * Simulates a power loss: discard unsynced data and terminate immediately. With `torn`, a partial write may remain.
+   */
   | { readonly type: 'power-loss'; readonly torn: boolean };
 
 export type BrokerPhase = 'starting' | 'recovering' | 'registering' | 'fenced' | 'running' | 'stopping';
 
-/** The state of one replica on this broker. Sent whenever one of its fields changes. */
+/** The state of one replica on this broker. It is included in a telemetry report after it has changed. */
 export type ReplicaReport = {
   readonly topic: string;
   readonly topicId: string;
@@ -96,8 +98,8 @@ export type QuorumReport = {
   readonly logEndOffset: number;
   readonly highWatermark: number | null;
   /**
-   * Monotonic time at which this node's Raft timeout expires unless it hears from another voter first. A leader then
-   * resigns, and any other voter starts an election. Null if no such timer is running.
+   * Monotonic time at which this node's Raft timeout expires, or null if none is running. For example, a leader resigns
+   * at this time unless a majority has fetched.
    */
   readonly deadlineMs: number | null;
 };
@@ -113,7 +115,10 @@ export type TopicReport = {
     readonly partitionEpoch: number;
     readonly replicas: readonly number[];
     readonly inSyncReplicas: readonly number[];
-    /** The reassignment in progress (KIP-455), if any. `replicas` includes both the added and the removed replicas. */
+    /**
+     * The reassignment in progress (KIP-455), if any. Until it ends, the partition's `replicas` include both `adding`
+     * and `removing`.
+     */
     readonly move?: { readonly adding: readonly number[]; readonly removing: readonly number[] };
     /**
      * The brokers whose replica is offline, because either the broker or the replica's log directory is down. Absent if
@@ -184,7 +189,7 @@ export type ConnectionReport = {
    * one reporting interval.
    */
   readonly unreported: number;
-  /** The number of responses that contain at least one error code. */
+  /** The number of requests that were malformed or unsupported, or whose response contained an error code. */
   readonly errors: number;
   readonly bytesIn: number;
   readonly bytesOut: number;
@@ -214,7 +219,7 @@ export type RequestOutcome = {
    */
   readonly kind: 'answered' | 'none' | 'lost' | 'refused';
   readonly handledMs: number;
-  /** Time spent waiting for other replicas, new records, other group members or the controller. */
+  /** Time that the request spent waiting, for example for other replicas, new records or the controller. */
   readonly waitedMs: number;
   /** Time for which the finished response waited behind responses to earlier requests. */
   readonly heldMs: number;
@@ -240,10 +245,8 @@ export type RequestReport = {
   readonly queuedMs: number;
   readonly bytes: number;
   /**
-   * The captured bytes of the request. Null if:
-   * - they were already sent, when the request was reported as in progress
-   * - the request may contain secrets
-   * - too many bytes have been captured in this reporting interval
+   * The captured bytes of the request, or null if they are omitted. For example, they are omitted if the request may
+   * contain secrets, or if an earlier report already included them.
    */
   readonly request: CapturedBytes | null;
   readonly outcome: RequestOutcome | null;
@@ -279,7 +282,7 @@ export type BrokerReport =
       /** The captured bytes of the held message, or null if the message may contain secrets. */
       readonly frame: CapturedBytes | null;
     }
-  /** Sent when either peer closes the connection on which a `hold` fault is holding a message. */
+  /** Sent when the peer closes a connection on which an injected `hold` fault is delaying a message. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
   /** The total number of requests that an `error` fault has failed. */
   | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
@@ -297,7 +300,10 @@ export type BrokerReport =
       readonly type: 'telemetry';
       readonly monotonicMs: number;
       readonly events: readonly JournalEvent[];
-      /** Replicas that changed since the last report. Entries of `removedReplicas` have the form `topic-partition`. */
+      /**
+       * Replicas that changed since they were last reported. Entries of `removedReplicas` have the form
+       * `topic-partition`.
+       */
       readonly replicas: readonly ReplicaReport[];
       readonly removedReplicas: readonly string[];
       readonly quorum: QuorumReport | null;

@@ -1,5 +1,5 @@
-// Opens this node's log directories and formats new ones. Errors name the cause and a fix. A directory that cannot be
-// read or written is skipped, except for the first one, which holds the metadata log.
+// Opens this node's log directories and formats new ones. The first directory holds the metadata log and must be
+// usable. Any other directory that cannot be read or written is marked offline.
 
 import type { Journal } from '../core/journal.ts';
 import type { CleanerSettings } from './log/log-cleaner.ts';
@@ -51,7 +51,7 @@ export function openLogDirectories(options: LogDirectoriesOptions): LogDirectori
   }
 }
 
-/** Returns the paths in `log.dirs`, with the metadata log directory first. */
+/** Returns the paths in `log.dirs`, preceded by `metadata.log.dir` if that is set. */
 function logDirectoryPaths(settings: BrokerSettings): string[] {
   const paths = [...new Set(settings.list('log.dirs'))];
   const metadata = settings.text('metadata.log.dir');

@@ -1,5 +1,5 @@
-// Reconciles the logs on disk with the metadata at startup. While the broker was down, replicas may have been
-// reassigned to another of its log directories or to other brokers.
+// Reconciles the logs on disk with the metadata at startup, and applies `cordoned.log.dirs`. While the broker was down,
+// replicas may have been reassigned to another of its log directories or to other brokers.
 
 import type { BrokerId } from '../core/ids.ts';
 import { DiskError } from '../runtime/runtime.ts';
@@ -26,7 +26,7 @@ export function reconcileLogsWithMetadata(options: LogReconciliationOptions): vo
   deleteStrays(options);
 }
 
-/** Completes the moves between log directories that a crash interrupted. */
+/** Completes the interrupted moves between log directories that the metadata already records as done. */
 function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogReconciliationOptions): void {
   const directoryIdOf = ({ topicId, partition }: PartitionLog): string | null => {
     const registration = topicId === null ? undefined : image.topics.byId.get(topicId)?.partitions.get(partition);

@@ -20,7 +20,7 @@ export type MaintenanceLoop = {
 
 /**
  * Starts the periodic tasks and returns a handle that stops them. `onFailure` is called, possibly more than once, when
- * a background write or flush fails.
+ * a task hits a disk error.
  */
 export function startMaintenance(
   clock: Clock,

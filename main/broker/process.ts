@@ -1,5 +1,5 @@
-// Entry point of a broker process. Reads the config file that the supervisor passes, creates the real Runtime, starts
-// the broker, and exits when the IPC channel closes. Everything else is in broker.ts.
+// Entry point of a broker process. Reads the config file that the supervisor passes, creates the real Runtime with
+// fault injection, starts the broker and dispatches the supervisor's commands. Exits when the IPC channel closes.
 
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../core/error-message.ts';
@@ -107,7 +107,7 @@ async function shutdown(): Promise<void> {
   process.exit(0);
 }
 
-/** Simulates a power loss: the files keep only synced data, and no more code runs in this process. */
+/** Simulates a power loss: discards unsynced data and kills this process with SIGKILL. */
 function simulatePowerLoss(torn: boolean): never {
   try {
     const lost = losePower({ torn });

@@ -113,9 +113,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // If the controller loses leadership while a request is pending, keep waiting for its response. It learns whether
-      // the request was committed only once it follows the new leader, which can be slow on a busy machine. Giving up
-      // sooner would leave the client with an unknown outcome.
+      // How long to keep waiting for a response from a controller that has lost leadership. That controller learns
+      // whether the request was committed only once it follows the new leader, which can be slow on a busy machine.
+      // Giving up sooner would leave the client with an unknown outcome.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
@@ -126,8 +126,8 @@ export class QuorumMember {
   }
 
   /**
-   * Starts reading the metadata log. Call it once the controller's network listener is open. The metadata loader must
-   * be registered first, because Raft delivers each batch to its subscribers in registration order.
+   * Starts reading the metadata log. Call it once the controller's network listener is open. It registers the metadata
+   * loader first, because Raft delivers each batch to its subscribers in registration order.
    */
   start(): void {
     const { loader, log } = this.#options;

@@ -384,7 +384,7 @@ export class BrokerServices {
     }
   }
 
-  /** Handles a log directory failure that background work has detected. */
+  /** Handles a log directory failure that was detected outside a request, for example by log maintenance. */
   directoryFailed(error: DiskError): void {
     this.#replicas.directoryFailed(error);
   }

@@ -77,8 +77,8 @@ export class ShareServices {
   }
 
   /**
-   * Applies a metadata update to the share coordinator. Call it after the replica manager has applied the delta's
-   * changes to internal topics.
+   * Applies a metadata update to the share coordinator and the share group config. Call it after the replica manager
+   * has applied the delta's changes to internal topics.
    */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.changedConfigs.size > 0) this.#config = readShareGroupConfig(this.#settings, image);

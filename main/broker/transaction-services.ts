@@ -1,5 +1,5 @@
-// The broker's transaction services: the coordinator, and the connections that carry markers and verifications to other
-// brokers. This file connects them to the metadata.
+// The broker's transaction services: the transaction coordinator, and the verification of transactional appends. This
+// file connects them to the metadata and to other brokers.
 
 import type { BrokerId } from '../core/ids.ts';
 import { readTransactionCoordinatorConfig } from './coordinators/transaction/transaction-config.ts';
@@ -21,8 +21,8 @@ export type TransactionServicesOptions = Omit<TransactionCoordinatorOptions, 'co
   readonly settings: BrokerSettings;
   readonly metadata: Pick<ClusterMetadata, 'endpoint'>;
   /**
-   * Markers and verifications use separate connections, because a marker request waits for replication and must not
-   * block a verification.
+   * Transaction markers and verifications use separate connections, because WriteTxnMarkers waits for replication and
+   * must not block a verification.
    */
   readonly markerConnections: NodeConnections;
   readonly verificationConnections: NodeConnections;

@@ -1,6 +1,6 @@
-// Before a transactional append, verifies with the transaction coordinator that the transaction is open and includes
-// the partition (KIP-890). For clients that use transaction version 2, it adds the partition instead. Pending
-// verifications for the same coordinator are batched into one request.
+// Verifies with the transaction coordinator that a producer's transaction is open and includes a partition, before the
+// transaction first appends to it (KIP-890). For clients that use transaction version 2, it adds the partition instead.
+// Pending verifications for the same coordinator are batched.
 
 import { partitionName } from '../core/ids.ts';
 import type { TransactionPartitions } from './coordinators/transaction/transaction-metadata.ts';
@@ -111,8 +111,9 @@ export class TransactionVerification {
       }
       const before = found;
       found = targets.map((target) => start(producer, operation, target));
-      // A partition must be verified again if its verification guard changed while the coordinator was being queried.
-      // This happens when the previous transaction's marker is appended in the meantime.
+      // A verification guard, as in Kafka, is a token that ties a verification to one transaction. If it changed while
+      // the coordinator was being queried, the partition must be verified again. This happens when the previous
+      // transaction's marker is appended in the meantime.
       const hasNewGuard = ({ guard }: PartitionVerificationResult, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);

@@ -91,9 +91,11 @@ export function formatAclCells(acl: AclView): readonly string[] {
 }
 
 /**
- * Returns a filter that accepts the ACLs matching every given option. A removal is stricter, as in kafka-acls. It
- * matches deny ACLs only with --deny, so that removing a user's permissions keeps the user's restrictions. If it names
- * a resource, it matches prefixed ACLs only with --prefix.
+ * Returns a filter that accepts the ACLs matching the given options.
+ *
+ * As in kafka-acls, a removal matches fewer ACLs than a listing:
+ * - DENY ACLs match only with --deny, so that removing a user's permissions keeps the user's restrictions.
+ * - If a resource is named, prefixed ACLs match only with --prefix.
  */
 export function createAclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
   if ('producer' in parsed.values || 'consumer' in parsed.values) {

@@ -39,8 +39,8 @@ const unknownLag = {
 };
 
 /**
- * Returns the group's lag, the age of its oldest unread record, and the time until retention may delete unread records.
- * Unknown values are null.
+ * Returns the group's lag, both in offsets and in time, and how soon retention may delete unread records. Unknown
+ * values are null.
  */
 export async function measureLag(request: Bridge['request'], polled: GroupView) {
   const failures: string[] = [];

@@ -1,4 +1,4 @@
-// Reports the data that a poll of the cluster could not fetch, so that a partial result does not look complete.
+// Shows which data a poll of the cluster could not fetch, so that a partial result does not look complete.
 
 import type { ClusterView } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';

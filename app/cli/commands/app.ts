@@ -1,5 +1,5 @@
 // `highwater app`: starts a cluster with a demo workload and opens the UI in a browser. With --no-cluster it starts
-// only the app, for use with external clusters. With --json it prints the same single line as `up`.
+// only the app, for use with external clusters.
 
 import { openInBrowser } from '../../browser/open-page.ts';
 import { startUiServer } from '../../browser/server.ts';

@@ -40,7 +40,7 @@ export async function run(args: string[]): Promise<number> {
   const isNew = parsed.values['force'] === true || !directory.hasAuthority(disk);
   let issuedClients: readonly string[];
   if (isNew) {
-    // Do not overwrite files such as a ca.pem that another tool created.
+    // Unless --force is given, do not overwrite existing files, such as a ca.pem that another tool created.
     const [first] = parsed.values['force'] === true ? [] : findConflictingCertificateFiles(options);
     if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);

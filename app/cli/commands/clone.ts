@@ -97,7 +97,7 @@ function parseCloneOptions(parsed: ParsedArguments) {
 
 /**
  * Returns the interrupted clone in `directory` with its original plan, or null if there is no clone to resume. Throws
- * ClusterError if the interrupted clone was started with a different source or selection.
+ * ClusterError if the command does not match that clone, for example because it has another source cluster.
  */
 function resumedClone(
   directory: ClusterDirectory,

@@ -97,8 +97,8 @@ function fractionRead({ positions, until }: ReadRange, read: RecordLinesResponse
 }
 
 /**
- * Collects warnings about records that the output omits or shows undecoded. With --follow the read never ends, so each
- * kind of warning is printed when it first occurs.
+ * Collects and prints the warnings of a read, for example about records that could not be decoded. With --follow the
+ * read never ends, so warnings are printed as they occur.
  */
 class ReadReport {
   count = 0;
@@ -134,8 +134,8 @@ class ReadReport {
   }
 
   /**
-   * Prints the warnings and returns the exit code. The code is 1 if offsets were lost during the read, the filter
-   * failed on a record, or a schema lookup failed.
+   * Prints the warnings that have not been printed yet, and returns the exit code. The code is 1 if offsets disappeared
+   * before they could be read, the filter failed on a record, or a schema lookup failed.
    */
   finish(): number {
     for (const { reason, count } of this.#undecoded)

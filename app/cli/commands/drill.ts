@@ -1,5 +1,5 @@
-// `highwater drill list | run | incident | replay`: runs failure drills on a temporary cluster. A run exits with 0 if
-// every expectation was met, and with 1 if not.
+// `highwater drill list | run | incident | replay`: lists, runs and replays drills. A drill is a scripted failure on a
+// temporary cluster. A run exits with 0 if every expectation was met, and with 1 if not.
 
 import { readFileSync } from 'node:fs';
 import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
@@ -144,7 +144,7 @@ function replay(path: string, parsed: ParsedArguments): number {
   return 0;
 }
 
-/** The output of `drill run --json`. */
+/** Builds the `--json` output for a drill run. */
 function summaryOf(record: DrillRunRecord) {
   const { runId, drill, title, seed, state, startedWallMs, elapsedMs, profile, steps, verdict } = record;
   return { runId, drill, title, seed, state, startedWallMs, elapsedMs, profile, steps, verdict };

@@ -92,7 +92,7 @@ async function heal(
   return 0;
 }
 
-/** Discards the protocol message that a hold fault has intercepted. */
+/** Discards the request or response that an injected `hold` fault is delaying, and closes its connection. */
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give exactly one fault id');

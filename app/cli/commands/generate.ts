@@ -111,8 +111,8 @@ function readWithinLimit(file: string): Uint8Array {
 
 /**
  * Returns the generator's settings for keys or values, based on a registry schema. The subject comes from
- * `--key-subject` or `--subject`, and defaults to TOPIC-key or TOPIC-value. Returns null if the default subject does
- * not exist or the cluster has no registry.
+ * `--key-subject` or `--subject`, and defaults to TOPIC-key or TOPIC-value. Returns null if no subject was named and
+ * the default one is not available.
  */
 async function planFromRegistry(
   parsed: ParsedArguments,

@@ -33,9 +33,8 @@ export async function run(args: string[], io = processConsole()): Promise<number
 const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
 /**
- * Returns the cluster view with each group's status, such as `stalled`. A status is computed from several polls, but
- * this command polls only once. For a local cluster, it therefore fetches the statuses from the process that runs the
- * cluster.
+ * Returns the cluster view with each group's status, such as `stalled`. Computing a status takes several polls, and
+ * this command makes only one. For a local cluster, the statuses are therefore fetched from the process that runs it.
  */
 async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
@@ -181,8 +180,8 @@ async function reset(
     if (error !== null) io.note(`highwater: ${name}-${partition} was not reset: ${error}`);
   }
   const done = rows.filter(({ error }) => error === null);
-  // Print the table again if the applied offsets differ from the preview, which can happen with a moving target such as
-  // "latest".
+  // Print the table again if the result differs from the preview, for example because "latest" has moved or a partition
+  // was not reset.
   const table = resetTable(done) === resetTable(plan.rows) ? '' : `\n${resetTable(done)}`;
   const text = `Reset ${plural(done.length, 'partition')} of ${groupId} on ${target.name}.${table}`;
   printResult(io, parsed, { cluster: target.name, groupId, partitions: rows }, text);

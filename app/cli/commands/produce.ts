@@ -73,7 +73,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
           writeRows(input, parsed, write, writer, io),
         );
     } catch (error) {
-      // Reading the input failed. Finish the pending writes and report them before rethrowing the error.
+      // Finish the pending writes and report them before rethrowing the error.
       await writer.finish();
       if (writer.result.written + writer.result.unconfirmed > 0) summarize();
       throw error instanceof UnreadableFile ? new ClusterError('UNREADABLE_FILE', error.message) : error;
@@ -124,8 +124,7 @@ async function writeRows(
 }
 
 /**
- * Returns the input columns that are not mapped to any part of the record. Metadata columns such as `offset` are not
- * included.
+ * Returns the input columns that are not mapped to any part of the record, ignoring metadata columns such as `offset`.
  */
 function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
   const pseudoColumns = [wholeLineColumn, wholeRowColumn];

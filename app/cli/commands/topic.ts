@@ -34,8 +34,8 @@ const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
   (await client.request('cluster.snapshot', {})).view;
 
 /**
- * Summarizes each topic. The `offsets` field is an upper bound for the topic's record count: the sum over its
- * partitions of the high watermark minus the log start offset.
+ * Summarizes each topic. `offsets` estimates the record count as the sum of each partition's high watermark minus its
+ * log start offset. It is null if one of these offsets is unknown.
  */
 function summarize({ topics, partitions }: ClusterView) {
   const byTopic = groupBy(partitions, ({ topic }) => topic);

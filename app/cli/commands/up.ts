@@ -1,4 +1,4 @@
-// `highwater up`: runs a cluster in the foreground. With --json it prints exactly one line on stdout: the addresses
+// `highwater up`: runs a cluster in the foreground. With --json it prints one line of JSON on stdout: the addresses
 // once the cluster is ready, or the error.
 
 import { randomUUID } from 'node:crypto';
@@ -99,8 +99,8 @@ export async function prepareClusters(
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
-  // Do not create the temporary workspaces directory yet, or a killed process would leave it behind empty. It is
-  // created when the user adds a workspace.
+  // With --ephemeral, only choose a path for the app's other clusters. The directory is created when the user adds a
+  // cluster, so that a killed process does not leave an empty one behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });

@@ -1,6 +1,6 @@
 // The MCP tools for assistants. Results are JSON. Record contents are untrusted and are labelled as data.
 //
-// Input schemas are strict. If a misspelled argument were ignored, the tool would answer a different question.
+// The tools reject unknown arguments, because ignoring a misspelled one would give a misleading result.
 
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -79,7 +79,8 @@ function toolResult(result: unknown) {
 }
 
 /**
- * Connects to the cluster that a tool call targets, and records the call in the log and in the cluster's event journal.
+ * Connects to the cluster that a tool call targets, and logs the call. A local cluster also records it in its event
+ * journal.
  */
 async function clusterFor(
   { cluster, listClusters, log }: McpServerOptions,

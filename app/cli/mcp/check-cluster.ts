@@ -1,4 +1,5 @@
-// The `check_cluster` tool. It returns the JSON of `highwater check`, with long lists shortened to fit a model's context.
+// The `check_cluster` tool. It returns the results of `highwater check` as JSON, with long lists shortened to fit a
+// model's context.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { parseOutageTarget } from '../../../main/contract/outage/outage-targets.ts';
@@ -16,7 +17,8 @@ export async function checkCluster(request: Bridge['request'], without: readonly
   if (targets.length > 0) return shorten(summarizeOutage(await request('health.shape', {}), targets));
   const { findings, outages, ...summary } = summarizeCheck(await request('health.check', {}));
   const shortFindings = findings.map(({ fix: { text, commands }, ...finding }) => {
-    // Return the fix's shell commands either completely or not at all, because a truncated command would be wrong.
+    // Return the shell commands of the suggested fix either completely or not at all, because a truncated command would
+    // be wrong.
     const fits = commands.length <= listItemsMax && commands.join('').length <= commandCharactersMax;
     const fix = fits ? { text, commands } : { text: `${text} highwater check --json prints the commands.` };
     return shorten({ ...finding, fix });
@@ -24,7 +26,10 @@ export async function checkCluster(request: Bridge['request'], without: readonly
   return { ...summary, notChecked: shorten(summary.notChecked), findings: shortFindings, outages };
 }
 
-/** Truncates every list in `value` to `listItemsMax` items, and appends an entry such as "… and 10 more". */
+/**
+ * Truncates every list in `value` that has more than `listItemsMax` items, and ends it with an entry such as "… and 10
+ * more".
+ */
 function shorten(value: unknown): unknown {
   if (Array.isArray(value)) {
     const omitted = value.length - listItemsMax;

@@ -52,7 +52,7 @@ test('names the partition with most of the lag and any unassigned partition', ()
   expect(why(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });
 
-test('names the partition whose pace is unknown because the first poll had no offset for it', () => {
+test('names a partition whose rates are unknown because its offset was missing from the first poll', () => {
   const before = group([{ ...partition(0, 0, 200), committedOffset: null, lag: null }]);
   expect(why(before, group([partition(0, 190, 210)]))).toBe('Unknown: the first poll had no offsets for orders-0.');
 });

@@ -19,7 +19,7 @@ export type LagReport = {
   }[];
 };
 
-/** A partition with at least this share of the total lag is reported as hot. */
+/** The share of the total lag from which the report singles out one of several partitions as a possible cause. */
 const hotShare = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
@@ -89,7 +89,10 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
   return [isInBothPolls ? paceOf(behind) : 'Unknown: the group appeared in only one of the two polls.'];
 }
 
-/** Describes whether a group that shows no problem is keeping pace or catching up. */
+/**
+ * Describes whether a group that shows no problem is keeping pace or catching up, or reports that its rates are
+ * unknown.
+ */
 function paceOf(behind: LagReport['partitions']): string {
   const unmeasured = behind.filter((each) => each.committedPerSecond === null || each.writtenPerSecond === null);
   if (unmeasured.length > 0) {

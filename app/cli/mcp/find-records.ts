@@ -31,7 +31,7 @@ export type FoundRecords = {
   readonly undecoded: readonly UndecodedCountByReason[];
   /** The number of records on which the filter expression threw an error, and the first such error. */
   readonly failed: { readonly count: number; readonly reason: string } | undefined;
-  /** Messages that describe the partitions and offset ranges that could not be read. */
+  /** Explanations of why some partitions or offset ranges could not be read. */
   readonly unread: readonly string[];
   /** A message for the assistant if a client quota throttled the fetches, or null otherwise. */
   readonly throttled: string | null;
@@ -91,8 +91,8 @@ export async function findRecords(
       text: '',
       expression,
       timeZone,
-      // When reading the newest records, the start offsets can cover more than `count` records. Read them all, and keep
-      // the newest afterwards.
+      // When reading the newest records, the start offsets can cover more than `count` records. Read past `count`, and
+      // keep only the newest afterwards.
       limit: isSearch ? count - messages.length : messagesLimitMax,
       control: false,
       previewBytes,

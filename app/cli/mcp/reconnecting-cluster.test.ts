@@ -19,7 +19,7 @@ function address() {
   return { at, events, kept: new ReconnectingCluster(open) };
 }
 
-test('reconnects when another cluster replaces the first', async () => {
+test('reconnects when a different cluster takes over the same address', async () => {
   const { at, events, kept } = address();
   expect((await kept.get()).bootstrap).toBe('first');
   expect((await kept.get()).bootstrap).toBe('first');

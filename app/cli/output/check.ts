@@ -59,7 +59,8 @@ function formatFinding(finding: Finding): string {
   const { id, level, title, consequence, details, fix } = finding;
   const groups = groupsNotInDetails(finding);
   const hidden = details.length - detailsMax;
-  // Print the fix's shell commands either completely or not at all, because a truncated command would be wrong.
+  // Print the shell commands of the suggested fix either completely or not at all, because a truncated command would be
+  // wrong.
   const areCommandsShown = fix.commands.join('').length <= commandCharactersMax;
   return [
     `${level.toUpperCase()}  ${title}  [${id}]`,

@@ -10,7 +10,7 @@ export function escapeControlCharacters(text: string): string {
   return text.replace(controlCharacters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Whether a write failed because the process at the other end of the pipe has exited, as `head` does. */
+/** Whether a write failed because the reader has closed the pipe, as `head` does. */
 export function isClosedPipe(error: Error): boolean {
   return 'code' in error && ['EPIPE', 'EOF', 'ECONNRESET'].includes(String(error.code));
 }

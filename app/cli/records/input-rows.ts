@@ -118,8 +118,8 @@ async function useStream(
 }
 
 /**
- * Reads a sample from the start of a stream, up to at least the first line break unless that line is too long. The
- * result's `all` yields the entire stream, including the sampled bytes.
+ * Reads a sample from the start of a stream, for detecting its format. The result's `all` yields the entire stream,
+ * including the sampled bytes.
  */
 async function takeSample(
   input: AsyncIterable<Uint8Array>,

@@ -1,4 +1,4 @@
-// Parses the positions that `consume --from`, `consume --until` and `group reset --to` accept.
+// Parses log positions and times, such as the values of `consume --from` and `group reset --to`.
 
 import { parseImportTime } from '../../../main/serde/import/import-times.ts';
 import { stringOption } from '../options.ts';

@@ -19,7 +19,9 @@ export type RecordLinesResponse = OutputOf<'messages.lines'>;
 
 const followWaitMs = 1000;
 const newPartitionsEveryMs = 5000;
-/** A read without progress is retried for this long, which covers a leader election. */
+/**
+ * How long a read without progress is retried, which covers a leader election. A read with --follow has no such limit.
+ */
 const stallTimeoutMs = 15_000;
 const stallRetryMs = 200;
 
@@ -77,7 +79,10 @@ export async function* readRecordLines(
   }
 }
 
-/** Returns the start of each partition that was added during the read. Throws if the topic has been deleted. */
+/**
+ * Returns the start offset of each partition that was added during the read, or nothing if the cluster is unreachable.
+ * Throws for other errors, for example if the topic has been deleted.
+ */
 async function newPartitions(
   client: Bridge,
   { topic, partitions, isolation }: ReadScope,

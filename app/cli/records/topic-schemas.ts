@@ -31,7 +31,7 @@ export async function loadSchemaEncoder(
   const schema = await request('schemas.forWriting', { subject });
   const writer = createMessageWriter(schema).writing(message);
   return (text) => {
-    // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
+    // Encode text that does not look like JSON, such as the key `order-1`, as a JSON string.
     const json = isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text);
     return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
   };
@@ -101,8 +101,8 @@ export class TopicSchemas {
   }
 
   /**
-   * Encodes the record's key and value with the topic's schemas. A part that already has a schema id is only checked,
-   * unless `reencodes` is set. Returns the resulting record, or an error message.
+   * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is only
+   * checked, unless `reencodes` is set. Returns the resulting record, or an error message.
    */
   async encode(record: PackedRecord, decoded: DecodedJson): Promise<PackedRecord | string> {
     let result = record;

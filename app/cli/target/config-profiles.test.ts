@@ -17,7 +17,7 @@ test('--config-file lists the profiles of an ambiguous file, and --profile selec
   expect(() => select({ profile: 'test' })).toThrow('--profile needs --config-file');
 });
 
-test('a connection whose login file has several profiles fails unless it names one', () => {
+test('credentials from a file with several profiles can be used only if the connection names a profile', () => {
   const { settings, secrets } = plaintextConnection('prod.example:9093');
   const resolve = (profile: string) =>
     resolveConnectionSettings(

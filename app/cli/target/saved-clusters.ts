@@ -57,8 +57,7 @@ export function findSavedCluster(name: string): SavedCluster {
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
-  // Open the directory as the store's `home` cluster, because that is the only way to load a cluster from an arbitrary
-  // path.
+  // The store loads an arbitrary path only as its default (`home`) cluster, so pass the directory as that.
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };

@@ -80,7 +80,7 @@ test.each([
   ['--cluster a --bootstrap b:1', '--cluster and --bootstrap cannot be used together'],
   ['--config-file a --user ann', '--user and --config-file cannot be used together'],
   ['--cluster=', 'there is no saved cluster ""'],
-])('rejects "%s" instead of using another cluster', (args, message) => {
+])('rejects "%s" instead of silently selecting a different cluster', (args, message) => {
   expect(() => select(...args.split(' '))).toThrow(message);
 });
 

@@ -55,13 +55,13 @@ export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Cluste
 function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarget {
   const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
   const given = selectors.filter((name) => name in parsed.values);
-  // Only two combinations are allowed: --bootstrap with --config-file, and --bootstrap with --data. In both,
-  // --bootstrap gives the address.
+  // --bootstrap may be combined with either --config-file or --data, and then gives the address. No other options that
+  // select a cluster may be combined.
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
     throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
-  // Login options are valid only with --bootstrap. Reject them otherwise, because ignoring them could send the command
-  // to a cluster that the user did not intend.
+  // Login options are valid only when --bootstrap is given without --config-file. Reject them otherwise, because
+  // ignoring them could send the command to a cluster that the user did not intend.
   const login = Object.keys(loginOptions)
     .map((name) => (name === 'key' ? keyOption : name))
     .find((name) => name in parsed.values);

@@ -9,8 +9,8 @@ import { AccessControl, standardAuthorizerClassName } from './access.ts';
 import { AclOperation, PatternType, PermissionType, ResourceType, type Acl } from './acl.ts';
 
 /**
- * Parses an ACL such as `ALLOW User:alice READ on TOPIC foo` or `DENY User:* ALL on GROUP g* from 10.0.0.1`. A trailing
- * star makes the pattern prefixed.
+ * Parses an ACL such as `ALLOW User:alice READ on TOPIC foo` or `DENY User:* ALL on GROUP g* from 10.0.0.1`. A resource
+ * name such as `g*` is a prefixed pattern, and `*` alone is the wildcard.
  */
 export function acl(text: string): Acl {
   const [, permission, principal, operation, type, name = '', host = '*'] =

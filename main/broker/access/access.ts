@@ -20,10 +20,7 @@ export type AccessControlOptions = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
   readonly whenReady: Promise<void>;
-  /**
-   * The authorizer's logger. Denied operations are logged at INFO (denied DESCRIBE operations at DEBUG), and allowed
-   * operations at TRACE.
-   */
+  /** The logger for authorization decisions. Most denials are logged at INFO, and allowed operations at TRACE. */
   readonly log?: Logger;
 };
 

@@ -1,5 +1,5 @@
-// Indexes the ACLs of one metadata image by resource. The ACLs that apply to a resource are those for its exact name,
-// for the wildcard, and for each prefix of its name. The index is rebuilt whenever an ACL is added or removed, which is
+// Indexes the ACLs of one metadata image by resource. A resource matches the literal ACLs for its name or the wildcard,
+// and the prefixed ACLs for any prefix of its name. A new index is built after an ACL is added or removed, which is
 // rare.
 
 import type { AclsImage } from '../metadata/settings-image.ts';
@@ -23,7 +23,7 @@ export class AclIndex {
     for (const acl of acls.values()) this.#add(acl);
   }
 
-  /** Calls `visit` for every ACL whose pattern matches the resource, and stops when it returns true. */
+  /** Calls `visit` for each ACL whose pattern matches the resource, until `visit` returns true. */
   visit(resourceType: number, resourceName: string, visit: (acl: Acl) => boolean): void {
     const ofType = this.#byType.get(resourceType);
     if (ofType === undefined) return;

@@ -127,8 +127,8 @@ export function matchesAclFilter(filter: AclFilter, acl: Acl): boolean {
 }
 
 /**
- * A MATCH filter selects every pattern that applies to a resource with the given name. ANY, LITERAL and PREFIXED
- * filters select only patterns with exactly that name.
+ * A MATCH filter selects every pattern that applies to a resource with the given name. Other filters compare the name
+ * exactly. A null name matches any name.
  */
 function matchesPattern(filter: AclFilter, acl: Acl): boolean {
   if (filter.resourceType !== ResourceType.ANY && filter.resourceType !== acl.resourceType) return false;

@@ -58,7 +58,7 @@ describe('Authorizer with a single ACL', () => {
     ['ALLOW User:alice DESCRIBE on TOPIC foo', ['User:alice', 'READ', 'foo'], false],
   ];
 
-  it.each(table)('given the ACL %s, request %j is allowed: %s', (entry, question, response) => {
+  it.each(table)('given the ACL %s, authorizing request %j returns %s', (entry, question, response) => {
     expect(isAllowed([entry], question)).toBe(response);
   });
 });
@@ -83,10 +83,13 @@ describe('Authorizer with DENY ACLs', () => {
     [['DENY User:* ALL on TOPIC *'], ['User:root', 'DELETE', 'foo'], true],
   ];
 
-  it.each(table)('given the ACLs %j in either order, request %j is allowed: %s', (entries, question, response) => {
-    expect(isAllowed(entries, question)).toBe(response);
-    expect(isAllowed([...entries].reverse(), question)).toBe(response);
-  });
+  it.each(table)(
+    'given the ACLs %j in either order, authorizing request %j returns %s',
+    (entries, question, response) => {
+      expect(isAllowed(entries, question)).toBe(response);
+      expect(isAllowed([...entries].reverse(), question)).toBe(response);
+    },
+  );
 });
 
 describe('Authorizer with allow.everyone.if.no.acl.found', () => {
@@ -99,7 +102,7 @@ describe('Authorizer with allow.everyone.if.no.acl.found', () => {
     [['ALLOW User:bob READ on TOPIC bar'], 'foo', true],
     [['ALLOW User:bob READ on GROUP foo'], 'foo', true],
   ] as const)(
-    'given the ACLs %j, a user whom no ACL names is allowed to read topic %s: %s',
+    'given the ACLs %j, authorizing a read of topic %s by a user without ACLs returns %s',
     (entries, topic, response) => {
       expect(isAllowed(entries, ['User:alice', 'READ', topic], true)).toBe(response);
       expect(isAllowed(entries, ['User:alice', 'READ', topic], false)).toBe(false);
@@ -127,7 +130,7 @@ describe('Authorizer.allowsAnyResource (KIP-679)', () => {
     // writable.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
-  ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, response) => {
+  ] as const)('given the ACLs %j, checking for WRITE on at least one topic returns %s', (entries, response) => {
     expect(authorizer(entries).allowsAnyResource(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(response);
   });
 

@@ -1,6 +1,6 @@
-// Wraps a listener's handlers in guards, which authorize each request. Without an authorizer, the routes are left
-// unchanged. With one, every API must have an access rule: a missing rule fails an assertion at startup, so that no API
-// is served unchecked.
+// Wraps a listener's handlers in guards, which are functions that check a request against the ACLs. Without an
+// authorizer, the routes are left unchanged. With one, every API must have an access rule: a missing rule fails an
+// assertion at startup, so that no API is left unchecked by accident.
 
 import { assert } from '../../core/assert.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';
@@ -39,15 +39,15 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
   controller: table(sharedDescribeGuards, topicGuards, controllerGuards, tokenCreationGuards),
 };
 
-/** APIs that require no authorization, as in Kafka. */
+/** APIs that any principal may call without an ACL, as in Kafka. */
 const openApis: ReadonlySet<string> = new Set([
   'ApiVersions',
   'SaslHandshake',
   'SaslAuthenticate',
   'GetTelemetrySubscriptions',
   'PushTelemetry',
-  // Sending these delegation token requests needs no ACL. Access is checked per token instead, against its owner and
-  // renewers. Plaintext listeners reject these APIs.
+  // For these delegation token APIs, access is decided per token, for example by its owner and renewers. Plaintext
+  // listeners reject these APIs.
   'RenewDelegationToken',
   'ExpireDelegationToken',
   'DescribeDelegationToken',
@@ -93,8 +93,8 @@ function guardedRoute(route: Route, access: AccessControl, listener: ListenerKin
 }
 
 /**
- * Runs a request through its API's guard, which passes the authorized part to `serve`. Super users bypass the guard.
- * Requests from other users wait until the ACLs have been loaded.
+ * Runs a request through its API's guard, if it has one. The guard passes the authorized part to `serve`. Super users
+ * bypass the guard. Requests from other users wait until the ACLs have been loaded.
  */
 export function serveAuthorized(
   access: AccessControl,

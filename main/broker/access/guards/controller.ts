@@ -1,5 +1,5 @@
-// Guards for the controller listener. All requests between nodes, and most administrative requests, require a
-// permission on the cluster resource. Topics and configs have separate guards.
+// Guards for the APIs on the controller listener that require a permission on the cluster resource: requests between
+// nodes, and most administrative requests. Topics and configs have separate guards.
 
 import { addRaftVoterApi } from '../../../wire/protocol/messages/add-raft-voter.ts';
 import { allocateProducerIdsApi } from '../../../wire/protocol/messages/allocate-producer-ids.ts';

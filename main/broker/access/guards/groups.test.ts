@@ -27,7 +27,7 @@ describe('group guards', () => {
     expect(response).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
   });
 
-  it('ListGroups returns only describable groups, or all groups with DESCRIBE on the cluster', async () => {
+  it('ListGroups omits groups that the client cannot describe, unless the client has DESCRIBE on the cluster', async () => {
     const handler = () => ({ groups: ['a', 'b'].map((groupId) => ({ groupId })) });
     const some = await sendAsAlice({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
     expect(some.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);

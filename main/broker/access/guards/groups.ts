@@ -169,8 +169,8 @@ type RefusedGroup = { readonly groupId: string; readonly errorCode: number; read
 
 /**
  * Authorizes a describe request for consumer, share or streams groups. Returns the group ids to pass to the handler,
- * and a `merge` function that adds the denied groups to the handler's results. `merge` also returns
- * TOPIC_AUTHORIZATION_FAILED for any group that uses a topic which the client may not describe.
+ * and a `merge` function that adds errors for the denied groups to the handler's results. If a group uses a topic that
+ * the client may not describe, `merge` replaces that group's result with TOPIC_AUTHORIZATION_FAILED.
  */
 export function authorizeGroupDescribe<Group extends DescribedGroup>(
   access: AccessControl,

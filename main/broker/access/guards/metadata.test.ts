@@ -12,7 +12,7 @@ describe('Metadata guard', () => {
   const acls = ['ALLOW User:alice READ on TOPIC mine'];
   const all = (names: readonly string[]) => ({ topics: names.map((name) => ({ name, topicId: topicIdOf(name) })) });
 
-  it('a request for all topics returns only those the client can describe', async () => {
+  it('a request for all topics returns only the topics that the client can describe', async () => {
     const { answer: response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () =>
       all(topics),
     );
@@ -80,7 +80,7 @@ describe('DescribeTopicPartitions guard', () => {
     topics: request.topics.map(({ name }) => ({ name })),
   });
 
-  it('a request for all topics returns only those the client can describe', async () => {
+  it('a request for all topics returns only the topics that the client can describe', async () => {
     const given = { acls: ['ALLOW User:alice READ on TOPIC mine'], topics };
     const { answer: response } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(response.topics).toMatchObject([

@@ -1,5 +1,6 @@
 // Guards for the APIs that describe the cluster and its topics: Metadata, DescribeTopicPartitions, DescribeCluster,
-// DescribeConfigs, DescribeAcls and others. They do not reveal whether an unauthorized topic exists.
+// DescribeConfigs, DescribeAcls and others. A client that requests an unauthorized topic by name does not learn whether
+// it exists.
 
 import { describeAclsApi } from '../../../wire/protocol/messages/describe-acls.ts';
 import { describeClientQuotasApi } from '../../../wire/protocol/messages/describe-client-quotas.ts';
@@ -79,7 +80,7 @@ function authorizeTopics(
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
-    // Let the handler reject an unknown topic id, or a topic id in a request version that does not support ids.
+    // Let the handler reject an unknown topic id, or a lookup by id in a request version that does not support it.
     if (name === null || (byId && context.apiVersion < topicIdsFrom)) allowed.push(topic);
     else if (!access.topic(context, AclOperation.DESCRIBE, name)) {
       // Return only the topic name or the topic id, whichever the client sent, so that the response does not reveal
@@ -110,7 +111,7 @@ function clusterOperations(access: AccessControl, context: GuardContext): number
 
 type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
 
-/** Splits the resources of a DescribeConfigs or AlterConfigs request into allowed ones and error entries. */
+/** Splits the resources of a request that describes or alters configs into allowed resources and error entries. */
 export function authorizeConfigs<Resource extends ConfigResource>(
   access: AccessControl,
   context: GuardContext,

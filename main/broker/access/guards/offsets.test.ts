@@ -63,7 +63,7 @@ describe('offset guards', () => {
     },
   );
 
-  it('OffsetFetch for all topics omits those that the client cannot describe', async () => {
+  it('OffsetFetch for all topics omits the topics that the client cannot describe', async () => {
     const rows = topics.map((name) => ({ name, partitions: [] }));
     const request = { groups: [{ groupId: 'g', topics: null }] };
     const { answer } = await sendAsAlice({ acls, topics }, offsetFetchApi, 8, request, () => ({

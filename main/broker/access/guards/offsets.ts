@@ -142,7 +142,8 @@ type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
  * The result of authorizing one group in an OffsetFetch request. `allowed` is the part to pass to the handler, or null
- * if the group is denied. `merge` adds errors for denied topics to the handler's response, or hides those topics.
+ * if the group is denied. `merge` adjusts the handler's response: it adds an error for each denied topic that the
+ * client named, and omits denied topics from a request for all topics.
  */
 type GroupFilter = {
   readonly groupId: string;

@@ -21,7 +21,7 @@ describe('Produce guard', () => {
   });
   const given = { acls: ['ALLOW User:alice WRITE on TOPIC mine'], topics: ['mine', 'other'] };
 
-  it.each([7, 13])('v%i passes writable topics to the handler and denies the others', async (version) => {
+  it.each([7, 13])('v%i passes the authorized topics to the handler and denies the other topics', async (version) => {
     const topicData = [topic('other', version), topic('mine', version)];
     const { served, answer: response } = await sendAsAlice(
       given,
@@ -114,7 +114,7 @@ describe('OffsetForLeaderEpoch guard', () => {
     [[], false],
     [['ALLOW User:alice DESCRIBE on TOPIC foo'], true],
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
-  ])('with ACLs %j, the topic is served: %s', async (acls, isServed) => {
+  ])('with ACLs %j, whether the topic reaches the handler is %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
     const { served, answer: response } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);

@@ -69,7 +69,7 @@ export const recordGuards: readonly GuardEntry[] = [
     return appendToResponse(serve({ ...request, topics: allowed }), 'topics', failed);
   }),
   defineGuard(offsetForLeaderEpochApi, (access, context, request, serve) => {
-    // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
+    // CLUSTER_ACTION, which followers have, authorizes all topics. Other clients need DESCRIBE on each topic (KIP-320).
     if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
     const { allowed, refused } = splitByAuthorization(request.topics, ({ topic }) =>
       access.topic(context, AclOperation.DESCRIBE, topic),

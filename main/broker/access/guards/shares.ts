@@ -33,7 +33,10 @@ import {
 
 type RequestedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
 
-/** Builds the authorization error response to a share group state request. Only brokers may call these APIs. */
+/**
+ * Builds the authorization error response to a share group state request. These inter-broker APIs require
+ * CLUSTER_ACTION.
+ */
 function refusedState(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({

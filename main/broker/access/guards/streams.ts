@@ -1,5 +1,5 @@
-// Guards for streams groups (KIP-1071). A member needs DESCRIBE on every topic in its topology. Permission to create
-// internal topics is checked later, when they are created.
+// Guards for streams groups (KIP-1071). A member needs READ on the group and DESCRIBE on the topics that its topology
+// names. Permission to create internal topics is checked later, when they are created.
 
 import {
   streamsGroupDescribeApi,

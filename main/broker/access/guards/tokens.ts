@@ -1,6 +1,6 @@
-// Guards for delegation tokens (KIP-373). Every principal may create its own tokens, and describe those that it owns or
-// may renew. Creating a token for another user requires CREATE_TOKENS on that user. Describing any other token requires
-// DESCRIBE_TOKENS on its owner or DESCRIBE on the token.
+// Guards for delegation tokens (KIP-373). A principal needs no ACL to create its own tokens, or to describe those that
+// it owns or may renew. Creating a token for another user requires CREATE_TOKENS on that user. Describing any other
+// token requires DESCRIBE_TOKENS on its owner or DESCRIBE on the token.
 
 import { mayUseTokenApis, principalName, principalType } from '../../metadata/delegation-tokens.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

@@ -106,8 +106,8 @@ export const topicGuards: readonly GuardEntry[] = [
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
 /**
- * Removes a new topic's configs from the CreateTopics response unless the client has DESCRIBE_CONFIGS. Permission to
- * create a topic does not imply permission to read its configs.
+ * Removes a new topic's configs, partition count and replication factor from the CreateTopics response, unless the
+ * client has DESCRIBE_CONFIGS. Permission to create a topic does not imply permission to read its configs.
  */
 function withoutHiddenConfigs<Topic extends CreatedTopic>(
   access: AccessControl,

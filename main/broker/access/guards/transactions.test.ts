@@ -23,7 +23,7 @@ describe('transaction guards', () => {
     expect((await sendAsAlice({ acls }, initProducerIdApi, 4, request)).answer.errorCode).toBe(transactionalIdDenied);
   });
 
-  it('AddPartitionsToTxn fails every topic if one is denied, and its inter-broker versions require CLUSTER_ACTION', async () => {
+  it('AddPartitionsToTxn fails every topic if one is denied, and requires CLUSTER_ACTION in inter-broker versions', async () => {
     const acls = ['ALLOW User:alice WRITE on TRANSACTIONAL_ID tx', 'ALLOW User:alice WRITE on TOPIC mine'];
     const v3AndBelowTopics = ['mine', 'other', '__consumer_offsets'].map((name) => ({ name, partitions: [0] }));
     const request = { v3AndBelowTransactionalId: 'tx', v3AndBelowTopics };

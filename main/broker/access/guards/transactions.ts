@@ -28,7 +28,7 @@ export const transactionGuards: readonly GuardEntry[] = [
         isAuthorized(AclOperation.WRITE) && (!request.enable2Pc || isAuthorized(AclOperation.TWO_PHASE_COMMIT));
       return isAllowed ? serve(request) : { errorCode: transactionalIdCode, producerEpoch: -1 };
     }
-    // WRITE on any topic is enough for an idempotent producer (KIP-679).
+    // Without a transactional id, WRITE on any topic is accepted in place of IDEMPOTENT_WRITE on the cluster (KIP-679).
     const isAllowed =
       access.cluster(context, AclOperation.IDEMPOTENT_WRITE) || access.anyTopic(context, AclOperation.WRITE);
     return isAllowed ? serve(request) : { errorCode: authorizationErrors.cluster.errorCode, producerEpoch: -1 };
@@ -48,7 +48,7 @@ export const transactionGuards: readonly GuardEntry[] = [
     if (!access.transactionalId(context, AclOperation.WRITE, request.v3AndBelowTransactionalId)) {
       return results(() => transactionalIdCode);
     }
-    // Like Kafka, deny internal topics regardless of the ACLs: clients may never add them to a transaction.
+    // Like Kafka, deny internal topics regardless of the ACLs.
     const mayWrite = (name: string): boolean =>
       !isInternalTopic(name) && access.topic(context, AclOperation.WRITE, name);
     const { refused } = splitByAuthorization(topics, ({ name }) => mayWrite(name));
