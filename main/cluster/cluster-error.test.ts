@@ -7,7 +7,7 @@ test('authorization errors carry no retry advice', () => {
   expect(clusterErrorFromCode(ErrorCode.COORDINATOR_NOT_AVAILABLE, '', 'try again').advice).toBe('try again');
 });
 
-test('an authorization error that dumps the whole request gets a short message, and other messages are kept', () => {
+test('an authorization error message that contains a request dump is shortened, and other messages are kept', () => {
   const dump =
     'Request Request(processor=3, connectionId=127.0.0.1:1-127.0.0.1:2-3-1, buffer=null, envelope=None) needs DESCRIBE permission.';
   const code = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;

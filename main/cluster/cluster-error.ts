@@ -1,4 +1,5 @@
-// An error shown to the user, with a code, a message and optional advice on how to fix it.
+// Defines ClusterError, an error for the user with a code, a message and optional advice, and converts Kafka error
+// codes to it.
 
 import type { ErrorResponse } from '../contract/contract.ts';
 import { ErrorCode, errorName } from '../wire/protocol/errors.ts';
@@ -39,7 +40,10 @@ export function requireOkResult<Result extends { readonly errorCode: number; rea
   throw clusterErrorFromCode(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null, null);
 }
 
-/** Whether the error only means that the coordinator is loading or has moved, so that a retry can succeed. */
+/**
+ * Whether the error means that the coordinator is loading, unavailable or on another broker, so that a retry can
+ * succeed.
+ */
 export function isTransientCoordinatorError(errorCode: number): boolean {
   return (
     errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

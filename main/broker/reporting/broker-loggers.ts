@@ -1,5 +1,5 @@
 // Defines a broker's loggers, and which logger each kind of journal event is written to. The logger names and initial
-// levels match Kafka's log4j2.yaml.
+// levels follow Apache Kafka.
 
 import type { JournalEntry } from '../../core/journal.ts';
 import { LoggerRegistry, type Logger } from '../../core/loggers.ts';
@@ -15,7 +15,7 @@ export const loggerNames = {
   requests: 'kafka.request.logger',
   /** Authorization decisions. */
   access: 'kafka.authorizer.logger',
-  /** Connections that were rejected or closed because of an error. */
+  /** Connection problems and other network events. */
   network: 'org.apache.kafka.common.network.Selector',
   logs: 'kafka.log.LogManager',
   replicas: 'kafka.server.ReplicaManager',

@@ -31,7 +31,7 @@ async function change(cluster: SimulatedCluster, name: string, value: string | n
 }
 
 describe('broker loggers', () => {
-  it('use Kafka’s names, and apply level changes until the next restart', async () => {
+  it('use Kafka’s logger names, and keep a changed level until the next restart', async () => {
     const cluster = await start();
     expect(await levels(cluster)).toMatchObject({ root: 'INFO', kafka: 'INFO', 'kafka.request.logger': 'WARN' });
     const send = () => cluster.send(1, metadataApi, { topics: [] });
@@ -76,7 +76,7 @@ describe('broker loggers', () => {
     ],
     ['kafka', 'INFO', 0, '2', ErrorCode.INVALID_REQUEST, 'Unexpected node id. Expected 1, but received 2'],
   ])(
-    'reject setting %s to %s (operation %i) on broker %s',
+    'reject an invalid level change: logger %s, level %s, operation %i, broker %s',
     async (name, value, operation, broker, errorCode, message) => {
       const cluster = await start();
       const response = await change(cluster, name, value, operation, broker);

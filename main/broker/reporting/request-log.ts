@@ -50,7 +50,9 @@ function lineOf(name: string, context: RequestContext, nowMs: number, loggedBody
 /** The request field that may contain a password, by API name. */
 const secretFields: Readonly<Record<string, string>> = { IncrementalAlterConfigs: 'value', AlterConfigs: 'value' };
 
-/** Prepares a request for logging: byte arrays are replaced by their length, and secrets are redacted. */
+/**
+ * Prepares a request for logging. Replaces byte arrays with their length, and redacts every field named `secretField`.
+ */
 function toLoggableValue(value: unknown, secretField: string | undefined): unknown {
   if (value instanceof Uint8Array) return `${value.length} bytes`;
   if (Array.isArray(value)) return value.map((each: unknown) => toLoggableValue(each, secretField));

@@ -1,6 +1,7 @@
-// Sends a broker's state to the supervisor process. While the state is changing, a report is sent at most once per
-// `intervalMs`. An idle broker reports every two seconds, to keep its CPU and memory metrics current. A report includes
-// only the replicas, groups and topics that have changed since the previous report.
+// Sends a broker's state to the supervisor, the Highwater process that manages the brokers. While the state is
+// changing, a report is sent at most once per `intervalMs`. An idle broker reports every two seconds, to keep its CPU
+// and memory metrics current. Replicas, groups and topics are normally included only if they have changed since the
+// previous report.
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';
@@ -40,8 +41,9 @@ export type TelemetrySources = {
 
 const idleIntervalMs = 2000;
 /**
- * The size limit of one report, applied separately to events, replicas and topic partitions. It keeps the time to build
- * a report at a few milliseconds. Remaining items go into the next report, but a topic is never split.
+ * The maximum number of events, of replicas and of topic partitions in a periodic report. It keeps the time to build a
+ * report short. Remaining items go into the next report. A topic is never split, so its partitions may exceed the
+ * limit.
  */
 const perReportMax = 1000;
 /**
@@ -141,7 +143,10 @@ export class TelemetryReporter {
     });
   }
 
-  /** Sends one report. Returns whether it contained any events or changed replicas, groups or topics. */
+  /**
+   * Sends one report. Returns whether it contained any events or changed replicas, groups or topics. Removals do not
+   * count.
+   */
   #report(max: number): boolean {
     const { events, replicas, groups, quorum, counters, isActiveController, image } = this.#sources;
     const isController = isActiveController();

@@ -1,5 +1,5 @@
-// Makes size-limited copies of request and response frames for the request inspector. Of a large record set, only the
-// batch headers are copied. The copy is truncated at `capturedBytesMax`.
+// Makes size-limited copies of request and response frames for the request inspector. To save space, a large record set
+// is reduced to the headers of its first `batchesMax` batches.
 
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
@@ -12,8 +12,8 @@ const batchesMax = 16;
 const lengthPrefixBytes = 4;
 
 /**
- * Captures a complete frame. `records` lists the frame's record sets in order, as views into `frame`. A record set of
- * `headersOnlyBytesMin` bytes or more is reduced to its batch headers.
+ * Captures a complete frame. `records` lists the frame's record sets in order, as views into `frame`. If a record set
+ * has `headersOnlyBytesMin` bytes or more, only batch headers are captured from it.
  */
 export function captureFrame(
   frame: Buffer,
@@ -35,7 +35,7 @@ export function captureFrame(
 
 /**
  * Captures an encoded response. `records` lists the response's record sets. The encoder puts each large record set in a
- * chunk of its own, and those chunks are reduced to their batch headers.
+ * chunk of its own, and only batch headers are captured from such a chunk.
  */
 export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
   const capture = new FrameCapture();

@@ -1,4 +1,5 @@
-// The error codes and record sets found in a decoded message, at any depth.
+// The error codes and record sets found in a decoded message, including its nested structures. They may be incomplete
+// for a very large message (see `objectsMax`).
 
 export type MessageScanResult = {
   /** The distinct non-zero error codes. */

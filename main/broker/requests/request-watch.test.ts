@@ -58,7 +58,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-test('reports connections that predate the watch, and reports new requests with their responses', async () => {
+test('reports connections that were open before monitoring began, and their later requests and responses', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: () => ({ errorCode: ErrorCode.REBALANCE_IN_PROGRESS, throttleTimeMs: 7 }),
   });
@@ -84,7 +84,7 @@ test('reports connections that predate the watch, and reports new requests with 
   expect([...connections.values()]).toMatchObject([{ requests: 1, errors: 1, throttledMs: 7 }]);
 });
 
-test('reports a slow request twice: while it is in progress, and when it completes or its connection closes', async () => {
+test('reports a slow request twice: while in progress, and again on completion or disconnect', async () => {
   const replies: (() => void)[] = [];
   const { server, watch, requests } = await watched({
     heartbeat: () => new Promise((resolve) => replies.push(() => resolve({}))),
@@ -176,7 +176,7 @@ test('reports an unsupported request before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
-test('counts unsupported requests beyond the limit on error reports', async () => {
+test('still counts unsupported requests after the limit on detailed error reports is reached', async () => {
   const { watch, requests, connections } = await watched();
   watch.watch(5000, false);
   const source = { connectionId: 'one', clientAddress: '127.0.0.1', principal: 'User:ANONYMOUS', clientSoftware: null };
@@ -186,7 +186,7 @@ test('counts unsupported requests beyond the limit on error reports', async () =
   expect(connections.get('one')).toMatchObject({ requests: 21, errors: 21, unreported: 1 });
 });
 
-test('beyond the report limit, still counts every request and reports details of failed ones', async () => {
+test('after the limit on detailed reports is reached, still counts every request and reports failed ones in detail', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });
@@ -201,7 +201,7 @@ test('beyond the report limit, still counts every request and reports details of
   expect(requests.map(({ correlationId }) => correlationId)).toContain(400);
 });
 
-test('stops reporting when the watch is not renewed', async () => {
+test('stops reporting unless watch() is called again in time', async () => {
   const { server, watch, requests, reports } = await watched();
   watch.watch(50, false);
   const client = await connectRawTcpClient(server.port);

@@ -17,22 +17,25 @@ import { findErrorsAndRecords, type MessageScanResult } from './message-scan.ts'
 
 const intervalMs = 100;
 /**
- * The maximum number of requests that get a detailed report per interval. `detailedReportsPerConnectionMax` is the
- * same limit per connection, and `errorReportsMax` is the additional allowance for failed requests.
+ * The maximum number of requests that get a detailed report per interval, across all connections. The next two
+ * constants are the limit per connection and an additional allowance for failed requests.
  */
 const detailedReportsMax = 100;
 const detailedReportsPerConnectionMax = 30;
 const errorReportsMax = 20;
 /**
- * The maximum size of the frames captured per interval, in base64 characters. Further requests are reported without
- * their bytes.
+ * Once this many base64 characters have been captured in an interval, further requests are reported without their
+ * bytes.
  */
 const capturedCharsMax = 1024 * 1024;
 
 type Watched = {
   readonly report: { -readonly [K in keyof ConnectionReport]: ConnectionReport[K] };
   isChanged: boolean;
-  /** The number of requests that got a detailed report in the current interval. */
+  /**
+   * The number of this connection's requests that count against `detailedReportsPerConnectionMax` in the current
+   * interval.
+   */
   described: number;
 };
 
@@ -64,7 +67,10 @@ export class RequestMonitor implements RequestTap {
     this.#send = send;
   }
 
-  /** Starts or extends reporting, until `forMs` from now. If `forMs` is 0, reporting stops. */
+  /**
+   * Starts or extends reporting, until `forMs` from now. If `forMs` is 0, reporting stops. Requests from other brokers
+   * are included only if `withBrokers` is true.
+   */
   watch(forMs: number, withBrokers: boolean): void {
     if (forMs === 0) return this.stop();
     this.#untilMs = this.#clock.monotonicMs() + forMs;

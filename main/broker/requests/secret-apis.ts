@@ -16,7 +16,7 @@ export const secretRequestApis: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * APIs whose responses may contain secrets: those in `secretRequestApis`, plus FetchSnapshot, because metadata
+ * APIs whose responses are never captured, because they may contain secrets. FetchSnapshot is included because metadata
  * snapshots hold password configs and SCRAM keys.
  */
 export const secretResponseApis: ReadonlySet<number> = new Set([...secretRequestApis, ApiKey.FetchSnapshot]);

@@ -85,7 +85,7 @@ describe('acquiring records', () => {
     expect(sizes).toEqual([100, 100, 100, 50, ...alone, 50, ...alone]);
   });
 
-  it('stops at the limit of in-flight records', () => {
+  it('acquires no new records while the limit on in-flight records is reached', () => {
     acquire('a', { count: 20, recordsMax: 500 });
     expect(records.canAcquire(limits)).toBe(false);
     expect(acquire('b')).toEqual([]);
@@ -183,7 +183,7 @@ describe('acknowledgements', () => {
     expect(records.startOffset).toBe(10);
   });
 
-  it('a failed acknowledgement write releases the records if their lock has expired in the meantime', () => {
+  it('a failed acknowledgement write releases records whose lock expired during the write', () => {
     acquire('a');
     const { change } = acknowledge('a', 0, 9, 'accept');
     records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);

@@ -1,12 +1,12 @@
 // Tracks the in-flight records of one share partition (KIP-932) as offset ranges: acquisition, acknowledgement and lock
 // expiry. It does no I/O.
 //
-// The ranges cover every offset from `startOffset` up to `nextOffset` without gaps. Offsets in that span that were
-// never delivered are available with a delivery count of 0. A range goes from available to acquired, which increments
-// its delivery count, and from there to available, acknowledged or archived.
+// The ranges cover every offset from `startOffset` up to `nextOffset` without gaps. A range normally goes from
+// available to acquired, which increments its delivery count, and from there to available, acknowledged or archived.
+// Offsets that compaction has removed are archived without being delivered.
 //
-// While a change is being written to the share coordinator, the range keeps its previous state in `before` for
-// rollback, and no other operation may modify it.
+// While an acknowledgement or release is being written to the share coordinator, the range keeps its previous state in
+// `before` for rollback, and cannot be acquired, acknowledged or released.
 
 import { assert } from '../../core/assert.ts';
 
@@ -69,8 +69,8 @@ export type AcquireRequest = {
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
   /**
-   * The target number of records per acquired range in the response (the request's BatchSize). Ranges are only split at
-   * batch boundaries, as in Kafka.
+   * The target number of records per acquired range in the response (the request's BatchSize). It applies to new
+   * records outside strict mode. Ranges are split only at batch boundaries, as in Kafka.
    */
   readonly recordsPerRange: number;
   /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
@@ -88,8 +88,8 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
 };
 const noMember = '';
 /**
- * A range is never throttled before it has been delivered this many times. Throttling redelivers fewer records at once,
- * to isolate a record that consumers cannot process.
+ * The lowest delivery count at which throttling can begin. Throttling redelivers fewer records at once, to isolate a
+ * record that consumers cannot process. It begins at half the delivery count limit if that is higher.
  */
 const throttledDeliveriesMin = 2;
 
@@ -103,7 +103,7 @@ function endOfBatch(batches: AcquireRequest['batches'], offset: number): number 
 export class InFlightRecords {
   /** The share partition start offset. Records below it are never delivered again. */
   startOffset = 0;
-  /** The first offset after the in-flight ranges. Records at or above it have never been delivered. */
+  /** The first offset after the in-flight ranges, where the delivery of new records continues. */
   nextOffset = 0;
   #ranges: Range[] = [];
 
@@ -328,7 +328,10 @@ export class InFlightRecords {
     return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
 
-  /** Releases the records whose lock has expired. This takes effect immediately, even if it cannot be persisted. */
+  /**
+   * Releases the records whose lock has expired, or archives them if they have reached the delivery count limit. This
+   * takes effect immediately, even if it cannot be persisted.
+   */
   expire(nowMs: number, deliveryCountLimit: number): PersistedOffsetRange[] {
     return this.#releaseMatching(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
   }
@@ -377,7 +380,9 @@ export class InFlightRecords {
     this.nextOffset = Math.max(this.nextOffset, logStartOffset);
   }
 
-  /** Advances `startOffset` past acknowledged and archived records. Call it after their state has been persisted. */
+  /**
+   * Advances `startOffset` past leading acknowledged and archived records. It stops at a range with a pending write.
+   */
   advance(): void {
     let start = this.startOffset;
     for (const range of this.#ranges) {
@@ -453,7 +458,7 @@ function stateAfterAcknowledgement(
 
 /**
  * Returns how many records to redeliver at once from a range whose deliveries keep failing. The number halves with each
- * attempt, and is 1 on the last attempt.
+ * attempt. It is 1 on the last attempt, unless the delivery count limit is only 2.
  */
 function throttledCount({ originalCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;

@@ -82,7 +82,7 @@ it('a disconnected member’s waiting fetch acquires no records', async () => {
   expect(waiting.offsets).toEqual([0]);
 });
 
-it('a disconnected member’s records go to other members, not to its own waiting fetch', async () => {
+it('a disconnected member’s records go to other members, not to the disconnected member’s waiting fetch', async () => {
   const { cluster, world, leader, fetch } = await start();
   await world.settle(cluster.produce(1, ['a']), 1000);
   const first = fetch('gone');

@@ -82,7 +82,7 @@ export class SharePartitionManager {
     });
   }
 
-  /** Closes a member's session and releases the records that it has acquired. */
+  /** Closes a member's session, and releases the records that the member has acquired in the session's partitions. */
   async closeSession(groupId: string, memberId: string): Promise<void> {
     const shares = this.#sharesOf(groupId, this.sessions.close(groupId, memberId) ?? []);
     // Cancel the member's waiting fetches first. Otherwise they would acquire the released records again.
@@ -111,8 +111,8 @@ export class SharePartitionManager {
     }
     const { groupId } = read;
     if (partitions.length === 0 || read.recordsMax <= 0 || read.maxBytes <= 0) return { rows: [], unreadable };
-    // If any partition cannot be read, respond without waiting for records, so that the member can look up that
-    // partition's new leader.
+    // If any partition cannot be read, respond without waiting for records, so that the member can react to the error,
+    // for example by looking up the new leader.
     const maxWaitMs = unreadable.length > 0 ? 0 : read.maxWaitMs;
     const { isReadCommitted } = this.settings(groupId);
     const rows = await this.#reads.read({ ...read, partitions, maxWaitMs, isReadCommitted });

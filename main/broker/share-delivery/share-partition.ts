@@ -1,8 +1,8 @@
 // One share partition on the partition leader (KIP-932). It holds the in-flight records and persists their state
 // through the share coordinator.
 //
-// The phases are unloaded → loading → active → fenced. If loading fails, the phase becomes `failed`, and a retry needs
-// a new instance.
+// The phases are unloaded → loading → active, or `failed` if loading fails. The instance can be fenced in any phase. A
+// failed or fenced instance is never reused.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import type { ShareGroupSettings } from '../coordinators/group/share/share-group-config.ts';
@@ -31,11 +31,14 @@ export type SharePartitionOptions = {
   readonly settings: () => ShareGroupSettings;
   /** Returns the start offset for a group that has never read this partition, or an error. */
   readonly firstOffset: () => Promise<number | ShareError>;
-  /** Called when records become available or loading ends, so that waiting fetches can retry. */
+  /**
+   * Called when waiting fetches should retry, for example because loading has ended or records may have become
+   * available.
+   */
   readonly onProgress: (partition: SharePartition) => void;
   /**
-   * Called when the share coordinator rejects a write because this instance's epoch is stale, or because the group or
-   * partition no longer exists.
+   * Called when the write of an acknowledgement or release shows that this instance must be discarded, for example
+   * because its leader epoch is stale or the group no longer exists.
    */
   readonly onUnusable: (partition: SharePartition) => void;
 };
@@ -168,7 +171,10 @@ export class SharePartition {
     return this.#store(change, stored);
   }
 
-  /** Releases the records that a departed member has acquired, and persists the change. */
+  /**
+   * Releases the records that a departed member has acquired, and persists the change. Does nothing unless this share
+   * partition is active.
+   */
   async release(memberId: string): Promise<ShareError> {
     if (this.phase !== 'active') return noError;
     const change: PendingShareStateWrite = { id: Symbol(memberId) };
@@ -240,8 +246,8 @@ export class SharePartition {
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
     this.#scheduleLockExpiry();
     if (stored.length === 0) return;
-    // The lock expiry is not rolled back if this write fails. That is safe, because locks are not persisted: the next
-    // leader treats these records as available anyway.
+    // The lock expiry is not rolled back if this write fails. That is safe, because locks are not persisted: at worst,
+    // the next leader delivers these records again.
     void this.#write(stored).then(() => this.#records.advance());
     onProgress(this);
   }

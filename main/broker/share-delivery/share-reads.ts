@@ -29,7 +29,7 @@ export type ShareReadRequest = {
 };
 
 /**
- * A share fetch's result for one partition. There is none for a partition that is still loading or has reached its
+ * A share fetch's result for one partition. A partition may have no result, for example while it is loading or at its
  * limit of in-flight records.
  */
 export type ShareReadResult = {
@@ -95,8 +95,8 @@ export class ShareFetchReader {
   }
 
   /**
-   * Completes a member's fetches that are waiting for this partition with an empty result, so that new records go to
-   * other members.
+   * Cancels a member's fetches that are waiting for this partition, so that new records go to other members. The
+   * cancelled fetches return an empty result.
    */
   cancelFetches(partition: SharePartition, memberId: string): void {
     for (const each of [...(this.#waiting.get(partition) ?? [])]) {

@@ -217,8 +217,8 @@ function byTopic<Row>(
 }
 
 /**
- * Whether a ShareFetch asks for records. A request that renews locks is invalid if it does, because the locks could
- * expire while it waits for records.
+ * Whether a ShareFetch has a non-zero size limit or wait time. These must be 0 in a request that renews locks, because
+ * the locks could expire while the request waits for records.
  */
 function requestsRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
   return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;

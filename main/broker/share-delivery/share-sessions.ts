@@ -1,5 +1,5 @@
 // The cache of share sessions (KIP-932). A session remembers which partitions a member fetches from this broker. It
-// ends when the member closes it or its connection closes.
+// ends when the member closes or replaces it, or when its connection closes.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 
@@ -34,7 +34,7 @@ const epochMax = 0x7fff_ffff;
 
 export class ShareSessionCache {
   readonly #sessions = new Map<string, Session>();
-  /** Maps each connection id to the key of the session that it opened last. */
+  /** The key of the most recent session opened on each connection, by connection id. */
   readonly #byConnection = new Map<string, string>();
   readonly #sessionsMax: () => number;
 
@@ -42,7 +42,10 @@ export class ShareSessionCache {
     this.#sessionsMax = sessionsMax;
   }
 
-  /** Opens or updates the session for a ShareFetch. Returns the partitions to read, or an error code. */
+  /**
+   * Opens or updates the session for a ShareFetch. Returns the partitions to read, or an error code. A request that
+   * closes the session reads no partitions.
+   */
   fetch(request: ShareSessionRequest): readonly ShareSessionPartition[] | number {
     const { groupId, memberId, epoch, connectionId, added, forgotten } = request;
     const key = keyOf(groupId, memberId);
@@ -92,8 +95,9 @@ export class ShareSessionCache {
   }
 
   /**
-   * Whether to include a partition in a ShareFetch response. A partition with records or an error is always included. A
-   * partition with neither is included only if it is new to the session or had an error last time.
+   * Whether to include a partition in an incremental ShareFetch response. A partition with records or an error is
+   * always included. Any other partition is included once after it joins the session or recovers from an error, so call
+   * this only once per response.
    */
   includesInResponse(
     groupId: string,

@@ -1,5 +1,5 @@
-// A test workload that creates topics, adds partitions and deletes topics, and records unexpected error codes. It sends
-// its requests to the brokers round-robin, and works against any cluster.
+// A test workload that creates topics, adds partitions and deletes topics, and records unexpected error codes. The
+// caller supplies the function that sends the requests.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
@@ -28,8 +28,8 @@ export class TopicAdminWorkload {
   }
 
   /**
-   * Creates topics, adds a partition to each, and deletes every second topic. All requests are valid, so any error
-   * other than a timeout is recorded in `wrong`.
+   * Creates topics, adds a partition to each, and deletes every second topic. A topic is abandoned after its first
+   * failed request. All requests are valid, so any error other than a timeout is recorded in `wrong`.
    */
   async work(topicCount: number): Promise<void> {
     for (let index = 0; index < topicCount; index++) {

@@ -64,8 +64,8 @@ async function countWritten(act: () => Promise<unknown>): Promise<number[]> {
 }
 
 /**
- * Builds a sample request from a schema. Each list gets one entry, and each string is 'sample', the name of a test
- * topic.
+ * Builds a sample request from a schema. Lists normally get one entry, and strings are set to 'sample', the name of a
+ * test topic.
  */
 function sampleOf(fields: Fields, version: number): Record<string, unknown> {
   const entries = Object.entries(fields).flatMap(([name, { kind, element, versions, tagged }]): [string, unknown][] => {
@@ -92,7 +92,7 @@ function listErrorCodes(value: unknown): unknown[] {
 
 const advertised = listKafkaAdvertisedVersions('broker');
 
-test('error faults can be injected into every client API except the SASL ones', () => {
+test('error faults can be injected into every advertised API except the SASL and share group state APIs', () => {
   const names = advertised.map(({ api }) => api.name);
   expect(names.filter((name) => !errorFaultApis.includes(name) && !/^Sasl|ShareGroupState/.test(name))).toEqual([]);
 });
@@ -126,14 +126,14 @@ test('a fault for one topic fails only that topic in a Produce request', async (
   expect(await countWritten(both)).toEqual([0, 1]);
 });
 
-test('a fault that fails only the response still writes the record', async () => {
+test('a fault that fails only the response does not prevent the record from being written', async () => {
   inject({ isCarriedOut: true });
   expect(await countWritten(async () => expect(await produce(['orders'])).toEqual({ orders: errorCode }))).toEqual([
     1, 0,
   ]);
 });
 
-test('a fault ends after its count of failed requests, and the next fault for the topic takes over', async () => {
+test('a fault ends after failing the configured number of requests, and the topic’s next fault takes over', async () => {
   const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
   const codes = [await produce(['audit']), await produce(['orders'])];
   // Whenever one fault changes, the supervisor resends all of them, possibly with outdated failure counts. That must
@@ -149,7 +149,7 @@ test('two faults for different topics both apply to the same request', async () 
   expect(await produce(['orders', 'audit', 'sample'])).toEqual({ orders: errorCode, audit: 7, sample: 0 });
 });
 
-test("faults ignore brokers and Highwater's own clients, and a fault with a client id ignores other clients", async () => {
+test('faults never affect requests from brokers or Highwater itself, and a fault for one client id spares other clients', async () => {
   inject({}, { clientId: 'highwater-ui' });
   for (const id of ['broker-2-fetcher-0', 'highwater-ui', 'highwater-supervisor', 'highwater-drill']) {
     expect(faults.matching(ApiKey.Produce, id)).toEqual([]);

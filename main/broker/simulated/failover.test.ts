@@ -59,7 +59,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   });
 
-  it('replaces a frozen controller, which rejoins the ISRs when it resumes', async () => {
+  it('replaces a frozen controller node, which rejoins the ISRs after resuming', async () => {
     const cluster = await clusterWithTopic(seed);
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);
@@ -98,7 +98,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(await isInSync()).toBe(false);
   });
 
-  it('without a controller quorum, topic creation fails but a surviving leader still accepts writes', async () => {
+  it('without a controller quorum, topic creation fails but a surviving partition leader still accepts writes', async () => {
     const cluster = await clusterWithTopic(seed);
     const [survivor = 1] = others(cluster, cluster.controllerId);
     const alone = { name: 'alone', numPartitions: -1, replicationFactor: -1, configs: [] };

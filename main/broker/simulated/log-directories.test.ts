@@ -183,7 +183,7 @@ describe('moving a replica between log directories', () => {
     },
   );
 
-  it('on a new leader with an empty log does not keep the former leader out of the ISR', async () => {
+  it('does not keep the former leader out of the ISR when the moved replica is a new leader with an empty log', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
@@ -199,7 +199,7 @@ describe('moving a replica between log directories', () => {
     await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
-  it('leaves the only copy in the original directory if it is reversed while in progress', async () => {
+  it('leaves the replica only in the original directory if the move is reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
     const [home = first, away = second] =
       (await describeLocations(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
@@ -423,7 +423,7 @@ describe('a log directory failure', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])('a broker keeps running and can restart if one of its log directories $when', async ({ failsBefore }) => {
+  ])('the broker keeps running and can restart if one log directory $when', async ({ failsBefore }) => {
     const cluster = await start(7, 3, 4, 3);
     const victim = 3;
     const disk = cluster.world.disk(victim);

@@ -5,7 +5,7 @@ import type { Connection, Network, Runtime, Timer } from '../../runtime/runtime.
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 
 export type ResponseFaults = {
-  /** The fraction of responses to delay. `lost` and `doubled` are the fractions to drop and to duplicate. */
+  /** The fraction of responses to delay. The next two fields are the fractions to drop and to duplicate. */
   readonly late: number;
   readonly lost: number;
   readonly doubled: number;

@@ -76,7 +76,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
   return { ledger, written };
 }
 
-it('members share the records of a partition, and each record is accepted once', async () => {
+it('members share the records of a partition, and no record is redelivered after an ACCEPT acknowledgement', async () => {
   const cluster = await clusterWithJobs(1);
   const { ledger, written } = await work(cluster, null);
   expect(ledger.redeliveredAfterAccept).toEqual([]);
@@ -85,19 +85,22 @@ it('members share the records of a partition, and each record is accepted once',
 });
 
 describe('share groups during broker crashes', () => {
-  it.each([11, 12, 13, 14])('lose no records and never redeliver an accepted one (seed %i)', async (seed) => {
-    const cluster = await clusterWithJobs(seed);
-    const { world } = cluster;
-    const { ledger } = await work(cluster, async () => {
-      for (const id of [1, 2, 3]) {
-        world.kill(id);
-        await world.runFor(1500 + world.random.below(2000));
-        await world.settle(cluster.launch(id), 30_000);
-        await world.runFor(1000 + world.random.below(2000));
-      }
-    });
-    expect(ledger.redeliveredAfterAccept).toEqual([]);
-  });
+  it.each([11, 12, 13, 14])(
+    'lose no records and never redeliver a record after a confirmed ACCEPT (seed %i)',
+    async (seed) => {
+      const cluster = await clusterWithJobs(seed);
+      const { world } = cluster;
+      const { ledger } = await work(cluster, async () => {
+        for (const id of [1, 2, 3]) {
+          world.kill(id);
+          await world.runFor(1500 + world.random.below(2000));
+          await world.settle(cluster.launch(id), 30_000);
+          await world.runFor(1000 + world.random.below(2000));
+        }
+      });
+      expect(ledger.redeliveredAfterAccept).toEqual([]);
+    },
+  );
 });
 
 it('deleting a share group removes its offsets', async () => {

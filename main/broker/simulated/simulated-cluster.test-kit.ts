@@ -142,7 +142,7 @@ export class SimulatedCluster {
     this.#brokers.set(id, await startBroker(config, runtime, channel, log, this.errorFaultsOf(runtime)));
   }
 
-  /** Stops a broker with a controlled shutdown. */
+  /** Shuts a broker down cleanly. */
   async stop(id: number): Promise<void> {
     const broker = this.#brokers.get(id);
     if (broker === undefined) throw new Error(`broker ${id} is not running`);

@@ -1,7 +1,7 @@
-// A simulated read-process-write application for tests. It copies consecutive numbers, which represent the offsets of
-// an input topic, to every partition of an output topic. Each batch and its input offset are written in one
-// transaction, and about a quarter of the transactions are aborted. After a fatal error, it restarts from the committed
-// offset.
+// A simulated read-process-write application for tests. It writes consecutive numbers, which represent the offsets of
+// an input topic, to every partition of an output topic. Each transaction contains a few numbers and the input offset
+// commit. About a quarter of the transactions are aborted on purpose. After a fatal error, the application restarts
+// from the committed offset.
 
 import { TransactionalProducer, type CoordinatorKey } from '../../wire/net/transactional-producer.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';

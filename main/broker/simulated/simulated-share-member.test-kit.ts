@@ -1,5 +1,5 @@
-// A simulated share group member for tests. It sends heartbeats, fetches from its assigned partitions and accepts the
-// records, except that it releases some of them once. It records the results in a ShareDeliveryHistory.
+// A simulated share group member for tests. It sends heartbeats, fetches from its assigned partitions, and acknowledges
+// most records with ACCEPT and the others with RELEASE. It stores the results in a ShareDeliveryHistory.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -30,8 +30,8 @@ export class ShareDeliveryHistory {
   /** The records whose ACCEPT the broker confirmed, as `partition:value`. */
   readonly accepted = new Set<string>();
   /**
-   * The confirmed records as `partition:offset`. Unlike a value, an offset is unique even if a producer retry wrote a
-   * duplicate.
+   * The same records as `accepted`, but as `partition:offset`. Unlike a value, an offset is unique even if a producer
+   * retry wrote a duplicate.
    */
   readonly acceptedPositions = new Set<string>();
   /** The records whose ACCEPT got no response because of a network error, as `partition:value`. */

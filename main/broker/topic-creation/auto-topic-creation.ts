@@ -1,6 +1,6 @@
 // Creates missing topics on demand: topics that clients name in Metadata requests, and internal topics such as
-// `__consumer_offsets`. At most one CreateTopics request per topic is in flight. Until the topic exists, clients get a
-// retriable error.
+// `__consumer_offsets`. At most one CreateTopics request per topic is in flight. Clients get a retriable error while
+// the topic is being created.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';

@@ -37,7 +37,7 @@ test('setPassword creates credentials for both SCRAM mechanisms, and deleteUser 
   expect(await settle(handlers['access.users']({}))).toEqual([]);
 });
 
-test('changing a password keeps the user’s SCRAM mechanisms, and creating a user that exists fails', async () => {
+test('changing a password keeps the user’s SCRAM mechanisms, and creating an existing user fails', async () => {
   const { handlers, settle, client, random } = await adminOf();
   const [, sha512] = scramMechanisms;
   if (sha512 === undefined) throw new Error('no such mechanism');
@@ -80,7 +80,7 @@ test('removing the default client quota returns promptly while a default user qu
   expect(clock.monotonicMs() - startedMs).toBeLessThan(1000);
 });
 
-test('ACLs are reported as off without an authorizer, and can be created and deleted with one', async () => {
+test('ACLs are reported as disabled without an authorizer, and can be created and deleted with an authorizer', async () => {
   const open = await adminOf();
   expect(await open.settle(open.handlers['access.acls']({}))).toEqual({ isOff: true, acls: [] });
   const { handlers, settle } = await adminOf(authorizer);

@@ -1,5 +1,5 @@
 // Backend for the Access screen, which manages ACLs, SCRAM users and client quotas. It uses the Kafka protocol, like
-// kafka-acls and kafka-configs, and passes Kafka's error messages through unchanged.
+// kafka-acls and kafka-configs.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -38,7 +38,7 @@ import { pollUntil } from '../client/poll-until.ts';
 const matchAny = 1;
 /**
  * In DescribeUserScramCredentials, both an empty list and null select all users. Use the empty list, because Kafka
- * never responds to an unauthorized request with null.
+ * sends no response if the list is null and the client is unauthorized.
  */
 const allUsers: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;

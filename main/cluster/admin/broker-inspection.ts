@@ -1,5 +1,5 @@
-// Backend for the Brokers screen. It fetches configs, log directories and log levels over the Kafka protocol, and reads
-// the broker's application log from disk.
+// Backend for the Brokers screen. It reads and changes configs and log levels, and describes log directories, over the
+// Kafka protocol. It also reads the broker's application log from disk.
 
 import {
   type BrokerOutputs,
@@ -80,8 +80,8 @@ export class BrokerInspectionHandlers {
   }
 
   /**
-   * Whether a broker reports the new config value yet. For a cluster-wide change (`brokerId` null), every broker that
-   * responds must report it.
+   * Whether a broker reports the new config value yet. For a cluster-wide change (`brokerId` null), all brokers are
+   * checked. A broker that cannot be queried counts as up to date.
    */
   async #isConfigChangeVisible(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
     const source = brokerId === null ? 'cluster' : 'broker';
@@ -137,8 +137,8 @@ export class BrokerInspectionHandlers {
       const start = from === null || restarted ? Math.max(0, size - tailBytes) : from;
       const bytes = Buffer.alloc(Math.min(tailBytes, size - start));
       const read = file.read(bytes, 0, bytes.length, start);
-      // Leave an incomplete last line for the next read. If one line fills the whole buffer, return that part of it
-      // instead.
+      // Leave an incomplete last line for the next read. The exception is a line that fills the whole buffer, which is
+      // returned in pieces.
       const lines = bytes.lastIndexOf(10, read - 1) + 1;
       const end = lines === 0 && read === tailBytes ? read : lines;
       const begin = from === null && start > 0 ? bytes.indexOf(10) + 1 : 0;

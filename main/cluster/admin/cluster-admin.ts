@@ -1,5 +1,4 @@
-// Creates and deletes topics and elects preferred leaders over the Kafka protocol. Kafka's error messages are passed
-// through unchanged.
+// Creates and deletes topics and elects preferred leaders over the Kafka protocol.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { ClusterOutputs } from '../../contract/endpoints/cluster.ts';

@@ -30,7 +30,7 @@ export function buildConfigChange(name: string, value: string | null) {
   return { name, value, configOperation: value === null ? configOperation.delete : configOperation.set };
 }
 
-/** Builds a request for all configs of one topic or broker. */
+/** Builds a DescribeConfigs request for all configs of one resource, such as a topic or a broker. */
 export function buildDescribeAllConfigsRequest(
   type: number,
   name: string,

@@ -1,9 +1,9 @@
 // Finds hanging transactions, which are open in a partition although no coordinator will ever end them. They block the
-// last stable offset permanently.
+// last stable offset until they are aborted manually.
 //
-// Detection works like `kafka-transactions find-hanging`, with one addition. If a transaction's coordinator may be one
-// that could not be queried, the transaction might still be running. Its `doubt` field then gives the reason, and the
-// UI must not offer to abort it.
+// Detection works like `kafka-transactions find-hanging`, with one addition. If a coordinator could not be queried, a
+// transaction that looks hanging may still be running. Its `doubt` field then gives the reason, and the UI must not
+// offer to abort it.
 
 import { isOpenTransactionState, type HangingTransactionSearchResult } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -61,7 +61,7 @@ export async function findHangingTransactionsIn(
 }
 
 /**
- * What the coordinators report about a transaction that is open in a partition.
+ * The result of checking a partition's open transaction against the coordinators.
  * - `isOngoing`: a coordinator also has the transaction open, so it is not hanging.
  * - `doubt`: why the check is inconclusive, such as an unresponsive coordinator, or null if it is conclusive.
  */

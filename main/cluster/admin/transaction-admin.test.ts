@@ -115,10 +115,10 @@ test('fencing aborts the open transaction and rejects the producer’s further w
   expect(await write(producer, 1)).toBe(47);
 });
 
-test('an open transaction that its coordinator does not track is reported as hanging and can be aborted', async () => {
+test('an open transaction that no coordinator tracks is reported as hanging and can be aborted', async () => {
   await write(await begin(), 1);
   await cluster.world.runFor(5000);
-  // A transaction is not hanging as long as its coordinator tracks it, however old it is.
+  // A transaction is not hanging as long as its coordinator has it open, however old it is.
   expect(await settle(hanging(1000))).toEqual(nothing);
   await settle(admin.fence(transactionalId));
   await write(await begin(), 3, 11);

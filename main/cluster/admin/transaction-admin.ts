@@ -1,5 +1,5 @@
-// Lists and describes transactions, finds hanging ones (KIP-664) and fences producers, like kafka-transactions. Kafka's
-// error messages are passed through unchanged.
+// Lists and describes transactions, finds and aborts hanging ones (KIP-664), and fences producers, like
+// kafka-transactions.
 
 import {
   isOpenTransactionState,

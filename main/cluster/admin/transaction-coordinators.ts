@@ -1,5 +1,5 @@
-// Lists and describes transactions. Every broker is queried, because each knows only the transactions that it
-// coordinates. A broker that fails to respond is listed in `silentBrokers` instead of failing the call.
+// Lists and describes transactions. Listing queries every broker, because each knows only the transactions that it
+// coordinates. The functions that query several brokers report failed brokers in `silentBrokers` instead of throwing.
 
 import type { TransactionView } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -10,7 +10,7 @@ import { ClusterClient } from './cluster-client.ts';
 const clientNode = 200;
 const apiKeyOffset = 4;
 
-test('a non-idempotent request that times out is not resent to another broker', async () => {
+test('a non-idempotent request is not resent to another broker after a timeout', async () => {
   const cluster = new SimulatedCluster(3);
   await cluster.startAll();
   const { world } = cluster;

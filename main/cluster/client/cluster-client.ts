@@ -1,5 +1,5 @@
-// A Kafka client that caches cluster metadata (broker addresses, partition leaders and group coordinators) and keeps a
-// connection to each broker. It uses only the Kafka protocol, so it works with any cluster.
+// A Kafka client that caches cluster metadata (broker addresses, partition leaders and group coordinators) and connects
+// to brokers on demand. It uses only the Kafka protocol, so it also works with external clusters.
 
 import { LoginGate } from '../../wire/net/login-gate.ts';
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -52,7 +52,10 @@ export type PartitionLeader = { readonly leader: number; readonly leaderEpoch: n
 
 const defaultConnectTimeoutMs = 2000;
 const defaultRequestTimeoutMs = 10_000;
-/** Timeout for a request that any broker can serve. When it expires, the next broker is tried. */
+/**
+ * The default timeout per broker for an idempotent request that any broker can serve. When it expires, the next broker
+ * is tried.
+ */
 const anyNodeTimeoutMs = 3000;
 /**
  * How many brokers may time out on a forwarded request before the client concludes that the controller is unreachable.
@@ -64,8 +67,8 @@ const coordinatorsMax = 1000;
  */
 const throttleWaitMsMax = 15_000;
 /**
- * A cap on the `throttleTimeMs` that the client takes from a response, because an administrator may raise the quota in
- * the meantime.
+ * The longest throttle time that the client takes from a response. A longer one is capped, because an administrator may
+ * raise the quota in the meantime.
  */
 const throttleMsMax = 60_000;
 const defaultLoginAttempts = 5;
@@ -76,17 +79,14 @@ export class ClusterClient {
   readonly #nodes = new Map<number, NodeEndpoint>();
   readonly #topics = new Map<string, TopicMetadata>();
   readonly #coordinators = new Map<string, number>();
-  /**
-   * Ids of the brokers that are known to be unresponsive. A request to one of them fails immediately. See {@link
-   * setUnresponsive}.
-   */
+  /** Ids of the brokers that are known to be unresponsive. See {@link setUnresponsive}. */
   readonly #unresponsive = new Set<number>();
   /** The monotonic time until which each broker has throttled this client's connection. */
   readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
   /**
-   * The error to throw while Metadata responses report a different cluster id than before, or null. All other requests
-   * fail with it, so that the wrong cluster is neither read nor changed.
+   * Set while Metadata responses report a different cluster id than before. `send` and `sendToAny` then throw this
+   * error for every API except Metadata, to avoid reading or changing the wrong cluster.
    */
   #clusterIdMismatch: ClusterError | null = null;
   #controllerId = -1;
@@ -125,7 +125,7 @@ export class ClusterClient {
     return this.#controllerId;
   }
 
-  /** Ids of the brokers in the latest metadata. */
+  /** Ids of the brokers whose addresses are cached. */
   get nodeIds(): readonly number[] {
     return [...this.#nodes.keys()];
   }
@@ -134,7 +134,7 @@ export class ClusterClient {
     return this.#topics.get(name) ?? null;
   }
 
-  /** Returns the cached metadata of all topics fetched so far. */
+  /** Returns the metadata of all cached topics. */
   topics(): readonly TopicMetadata[] {
     return [...this.#topics.values()];
   }
@@ -174,8 +174,8 @@ export class ClusterClient {
   }
 
   /**
-   * Marks a broker as unresponsive, or as responsive again, after a health check. A request to an unresponsive broker
-   * fails immediately.
+   * Marks a broker as unresponsive, or as responsive again, after a health check. `send` fails immediately for an
+   * unresponsive broker.
    */
   setUnresponsive(nodeId: number, isUnresponsive: boolean): void {
     if (!isUnresponsive) {
@@ -240,14 +240,17 @@ export class ClusterClient {
     return response;
   }
 
-  /** Sends a request that has no response, such as Produce with acks=0. */
+  /**
+   * Sends a request that has no response, such as Produce with acks=0. Returns false if the connection has closed in
+   * the meantime.
+   */
   post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>): Promise<boolean> {
     return this.#connections.post(nodeId, api, body);
   }
 
   /**
-   * Sends a request that any broker can serve, trying one broker after another until one responds. A non-idempotent
-   * request is never retried. For it, the client first finds a live broker with a Metadata request.
+   * Sends a request that any broker can serve. An idempotent request is tried on one broker after another until one
+   * responds. A non-idempotent request is sent only once, to a broker that has just responded to a Metadata request.
    */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#requireSameClusterFor(api as Api);
@@ -336,8 +339,8 @@ export class ClusterClient {
   }
 
   /**
-   * Whether the cluster supports an API, judging by the broker that last served `sendToAny`. Returns true if there is
-   * no open connection to such a broker.
+   * Whether the cluster supports an API, judging by the broker that `sendToAny` would try first. Returns true if that
+   * is unknown because no connection to that broker is open.
    */
   serves(api: Api): boolean {
     return this.#preferred === null || this.#connections.serves(this.#preferred, api);
@@ -370,7 +373,7 @@ export class ClusterClient {
     return this.#connections.isConnected(nodeId);
   }
 
-  /** Opens the connection to a node. Throws NetworkError. */
+  /** Opens the connection to a node. Throws if connecting or logging in fails. */
   connect(nodeId: number): Promise<void> {
     return this.#connections.connect(nodeId);
   }

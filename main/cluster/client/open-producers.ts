@@ -1,5 +1,5 @@
-// Fetches the active producers of partitions with DescribeProducers (KIP-664). A partition that cannot be described is
-// listed in `problems` instead of failing the call.
+// Fetches the active producers of partitions with DescribeProducers (KIP-664). If a partition cannot be described, the
+// call still succeeds and lists that partition in `problems`.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';

@@ -1,4 +1,5 @@
-// Splits a request about many partitions into one request per leader.
+// Helpers for requests that go to partition leaders, such as ListOffsets. They split a request about many partitions
+// into one request per leader.
 
 import { groupBy } from '../../core/group-by.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
@@ -6,7 +7,7 @@ import type { ClusterClient } from './cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
-/** Partitions of a topic that one broker leads. */
+/** A topic name and some of its partition numbers. */
 export type LeaderTopicPartitions = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
@@ -16,7 +17,7 @@ export type ListedOffset = TopicPartition & {
 };
 
 type ListOffsetsOptions = {
-  /** The ListOffsets timestamp: −1 requests the latest offset, and −2 the earliest. */
+  /** The timestamp to look up, or a special ListOffsets value: −1 for the latest offset, and −2 for the earliest. */
   readonly timestamp: number;
   /** Isolation level 1 is read_committed, which makes the latest offset the last stable offset. */
   readonly isolationLevel?: number;
@@ -24,7 +25,7 @@ type ListOffsetsOptions = {
 
 const timeoutMs = 10_000;
 
-/** Returns the topic's partition numbers. Throws ClusterError if the topic does not exist. */
+/** Returns the topic's partition numbers. Throws ClusterError if the topic does not exist or cannot be described. */
 export async function fetchPartitionNumbers(client: ClusterClient, topic: string): Promise<readonly number[]> {
   await client.refresh([topic]);
   const known = client.topic(topic);

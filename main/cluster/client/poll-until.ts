@@ -1,5 +1,5 @@
-// Waits until an admin change is visible on the brokers. Brokers apply a change shortly after the controller accepts
-// it, so a UI that reloaded immediately would show the old state.
+// Polls until a condition holds, typically until an admin change has reached the brokers. Brokers apply a change
+// shortly after the controller commits it, so a UI that reloaded immediately would show the old state.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -8,8 +8,8 @@ const defaultWithinMs = 2000;
 const pollIntervalMs = 20;
 
 /**
- * Calls `check` repeatedly until it returns true or `withinMs` has passed. A timeout is not an error, because the
- * cluster has already accepted the change that the caller is waiting for.
+ * Calls `check` repeatedly until it returns true or `withinMs` has passed. A timeout is not an error: the function
+ * returns normally in both cases.
  */
 export async function pollUntil(
   clock: Clock,

@@ -2,7 +2,7 @@ type Named = { readonly name: string; readonly topicId: string };
 
 /**
  * Finds a topic's entry in a response. It matches by name if the response has names, and otherwise by topic id. Names
- * come first because clusters without topic ids give every topic the zero id.
+ * take precedence because clusters without topic ids give every topic the zero id.
  */
 export function findTopicInResponse<Topic extends Named>(
   topics: readonly Topic[],

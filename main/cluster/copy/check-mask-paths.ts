@@ -1,6 +1,6 @@
-// Verifies, before a copy writes anything, that every mask path (the path of a field to mask) matches a field in the
-// source records. A misspelled path would mask nothing, and a warning afterwards would be too late: the unmasked values
-// would already be on disk.
+// Verifies, before a copy writes anything, that each mask path (the path of a field to mask) matches a field in at
+// least one source record. A misspelled path would mask nothing, and a warning afterwards would be too late: the
+// unmasked values would already be on disk.
 
 import type { MaskRules } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -8,7 +8,7 @@ import type { CopyChunk } from './source-reader.ts';
 
 /**
  * Reads the topics round-robin, one chunk at a time, until every mask path has matched a field. One chunk is usually
- * enough. Throws ClusterError if records were decoded but a path matched none of their fields.
+ * enough. Throws ClusterError if a path matched nothing, unless no record could be decoded at all.
  */
 export async function requireMaskPathsToMatch(
   rules: MaskRules,

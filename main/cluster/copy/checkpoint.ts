@@ -70,8 +70,8 @@ export function hashCopyOptions({ slice, masking }: CopyOptions): string {
 }
 
 /**
- * Reads the checkpoint, or returns null if no copy has been started. Throws ClusterError if the checkpoint is damaged
- * or the copy was started with different options.
+ * Reads the checkpoint, or returns null if none has been saved. Throws ClusterError if the checkpoint is damaged or if
+ * an option that `hashCopyOptions` covers has changed.
  */
 export function readCheckpoint(options: CopyOptions): Checkpoint | null {
   const text = options.checkpoint.read();
@@ -98,7 +98,7 @@ export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, 
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
     // Other clients may have written to the target partition since the last run. That is acceptable only if the copy
-    // had no write pending there, because their records would hide whether that write succeeded.
+    // had no write pending there. Otherwise the other clients' records would hide whether the pending write succeeded.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

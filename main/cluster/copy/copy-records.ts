@@ -1,7 +1,7 @@
 // Copies a selected range of each topic's committed records to another cluster. See docs/CLONE.md, "Records".
 //
-// Records keep their partition, order, timestamp and headers, but not their offsets, so group offsets are translated.
-// The source is only read: the copy joins no group, commits no offset and creates no topic there.
+// Records keep their partition, order and timestamp, but not their offsets, so group offsets are translated. The source
+// is only read: the copy joins no group, commits no offset and creates no topic there.
 
 import { groupBy } from '../../core/group-by.ts';
 import { maskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
@@ -16,7 +16,7 @@ import { TopicWriter } from './topic-writer.ts';
 
 /**
  * Starts a copy, or resumes the one in `options.checkpoint`. A resumed copy keeps the topics, offset ranges and group
- * offsets of its first run. Throws ClusterError on failure. A failed copy can also be resumed.
+ * offsets of its first run. Throws on failure, after which the copy can usually be resumed.
  */
 export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
   await requireValidOptions(options);

@@ -12,7 +12,7 @@ function copiedTopic(topic: string, matchedPaths: string[]): TopicState {
 const warningsOf = (paths: string[], ...topics: TopicState[]): readonly string[] =>
   buildCopyResult({ version: 1, fingerprint: '', topics }, { mode: 'only', paths }, true).warnings;
 
-test('warns that a topic’s values were copied unmasked even if its keys were masked', () => {
+test('warns about a topic’s unmasked values even if the keys were masked', () => {
   const topics = [copiedTopic('users', ['key', 'email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'email'], ...topics)).toEqual([
     'No mask path matched a value in orders, so those values were copied unmasked.',

@@ -53,7 +53,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   if (unmasked.length > 0) {
     warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
   }
-  // Also warn if a topic's keys or headers were masked but its values were not. A path such as `key` matches in every
+  // Also warn if a topic's keys or headers were masked but its values were not. A path such as `key` can match in every
   // topic, so the previous check alone would miss this.
   const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
   if (partlyMasked.length > 0) {

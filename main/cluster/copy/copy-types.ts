@@ -4,7 +4,7 @@ import type { Bridge } from '../../contract/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { Masking } from '../../serde/masking/mask-rules.ts';
 
-/** Selects the committed records to copy from each topic. A record must satisfy all of the conditions. */
+/** Selects the committed records to copy from each topic. All of the conditions apply together. */
 export type CopySelection = {
   /** Copy only this many of each topic's newest records. Null means no limit. */
   readonly count: number | null;
@@ -28,7 +28,7 @@ export type GroupOffset = {
  * the masking secret.
  */
 export type CheckpointStore = {
-  /** Returns null if no copy has been started. */
+  /** Returns null if no checkpoint has been saved. */
   read(): string | null;
   /** Saves the checkpoint. The implementation must replace the previous text atomically. */
   write(text: string): void;
@@ -45,7 +45,7 @@ export type CopyOptions = {
   readonly clock: Clock;
   readonly topics: readonly string[];
   readonly slice: CopySelection;
-  /** The mask rules and secret, or null to copy records unchanged. They must be the same when a copy is resumed. */
+  /** The mask rules and secret, or null for no masking. They must be the same when a copy is resumed. */
   readonly masking: Masking | null;
   /**
    * The consumer groups' committed offsets in the source. The copy translates them to target offsets and returns them,
@@ -69,10 +69,7 @@ export type CopyProgress = {
   readonly topic: string;
   readonly copied: number;
   readonly skipped: number;
-  /**
-   * The number of source offsets that have been read, and the total number to read. Both are 0 during the `locating`
-   * phase.
-   */
+  /** The number of source offsets processed so far, out of `offsetsTotal`. Both are 0 during the `locating` phase. */
   readonly offsetsDone: number;
   readonly offsetsTotal: number;
 };
@@ -80,7 +77,10 @@ export type CopyProgress = {
 export type CopiedTopic = {
   readonly topic: string;
   readonly copied: number;
-  /** How many records were not copied, by reason. A reason never contains record data. */
+  /**
+   * How many records were skipped, by reason. Records that merely do not match the filter are not counted. A reason
+   * never contains record data.
+   */
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
   /** The field paths from the mask rules that matched a field in this topic. */
   readonly matchedPaths: readonly string[];
@@ -94,13 +94,13 @@ export type CopiedTopic = {
 export type CopyResult = {
   /** False if the copy was cancelled. Calling `copyRecords` again with the same checkpoint resumes it. */
   readonly isComplete: boolean;
-  /** The numbers of copied and skipped records, including those of earlier runs with the same checkpoint. */
+  /** The number of copied records. Like `skipped`, it includes earlier runs with the same checkpoint. */
   readonly copied: number;
   readonly skipped: number;
   readonly topics: readonly CopiedTopic[];
   /**
    * The consumer groups' offsets, translated to the target. Each points just past the last copied record that the group
-   * had read in the source.
+   * had read in the source. If the group had read none, it points to where the copy began in the target.
    */
   readonly groupOffsets: readonly GroupOffset[];
   /** Warnings, as complete sentences, that the caller must show to the user. */

@@ -1,4 +1,5 @@
-// Reads and masks one chunk of the records to copy. The unmasked records exist only in this process's memory.
+// Reads one chunk of the records to copy, and masks them if requested. Masking happens in memory, before the records
+// are returned.
 
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
@@ -79,7 +80,7 @@ export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): 
 
 /**
  * Returns the masked record, or a string that says why the record must be skipped. Throws ClusterError if a schema
- * lookup failed, so that a registry outage stops the copy instead of skipping records.
+ * lookup failed. Otherwise a schema registry outage would make the copy skip records.
  */
 export function maskRecord(
   topic: string,

@@ -25,7 +25,7 @@ const cancelCheckMs = 100;
 
 export class SourceReader {
   readonly #options: CopyOptions;
-  /** The earliest time at which the rate limit allows the next request. */
+  /** The earliest monotonic time at which the rate limit allows the next request. */
   #dueMs = 0;
 
   constructor(options: CopyOptions) {

@@ -14,12 +14,14 @@ import type { CopyOptions } from './copy-types.ts';
 import type { CopyChunk } from './source-reader.ts';
 import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts';
 
-/** A source record and its position. For a skipped record, `record` is the reason instead. */
+/**
+ * A source record and its position. For a skipped record, `record` is a string that gives the reason for skipping it.
+ */
 type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
 
 /**
- * The maximum size of one write. It must stay below the producer's batch size limit, so that a write adds at most one
- * batch to each partition. Resuming after a crash relies on that.
+ * The size limit of one write. Only a single larger record can exceed it. The limit must stay below the producer's
+ * batch size limit, so that a write adds at most one batch to each partition. Resuming after a crash relies on that.
  */
 const writeBytesMax = 850_000;
 /** Upper bounds of the encoding overhead per record and per header in a record batch. */

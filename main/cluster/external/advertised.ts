@@ -15,9 +15,9 @@ import type { FailureExplanation } from './failure-explanations.ts';
 type Broker = MetadataResponse['brokers'][number];
 
 export type AddressChecker = {
-  /** Resolves a host name. Throws a {@link FailureExplanation} on failure. */
+  /** Resolves a host name. Rejects with a {@link FailureExplanation} on failure. */
   resolve(host: string): Promise<readonly string[]>;
-  /** Connects as a client would, including the TLS handshake. Returns null on success. */
+  /** Opens a TCP connection and, if TLS is configured, performs the handshake. Returns null on success. */
   tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null>;
 };
 
@@ -91,8 +91,8 @@ async function suggestFixes(
       line: `highwater up --advertise ${where.host}`,
     });
   }
-  // If the broker's port is open on the bootstrap host, also suggest a hosts-file entry that maps the broker's name to
-  // that host.
+  // If the broker advertises a host name and its port is open on the bootstrap host, also suggest a hosts-file entry
+  // that maps the name to the bootstrap host.
   const isOpenOnBootstrapHost = (await checker.tryConnect({ host: where.host, port: broker.port })) === null;
   if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isOpenOnBootstrapHost) {
     fixes.push({ where: hostsFile, line: `${address} ${broker.host}` });
@@ -101,8 +101,8 @@ async function suggestFixes(
 }
 
 /**
- * Fetches a broker's `advertised.listeners`. Only a broker itself knows its static configs, so the result is null if
- * `client` is connected to a different broker. It is also null if the user may not describe configs.
+ * Fetches a broker's `advertised.listeners`. Returns null if that fails, for example because the user may not describe
+ * configs or because `client` is connected to a different broker.
  */
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {

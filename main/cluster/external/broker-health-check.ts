@@ -10,30 +10,31 @@ export type BrokerHealthCheckOptions = {
   ping(brokerId: number, timeoutMs: number): Promise<unknown>;
   /** Returns the pause between two health checks of a broker. */
   intervalMs(): number;
-  /** Called when a broker stops responding or responds again. */
+  /** Called when the result of `isUnresponsive` changes for a broker. */
   onChange(brokerId: number): void;
 };
 
 /**
- * The response timeout of a health check. A frozen broker appears alive for at most this time plus the check interval.
+ * The response timeout of a health check, once the broker has responded at least once. A broker that freezes then
+ * appears alive for at most this time plus the check interval.
  */
 const responseTimeoutMs = 3000;
 /**
- * The timeout for a broker that has never responded. It is longer because it includes TCP, TLS and SASL setup over a
+ * The timeout of a broker's first health check. It is longer because it includes TCP, TLS and SASL setup over a
  * possibly slow link.
  */
 const firstResponseTimeoutMs = 10_000;
 /**
- * The delay before a failed health check is retried. One failure does not prove that the broker is down, because
- * connections close for many reasons.
+ * The delay before retrying a health check that failed before its deadline. One such failure does not prove that the
+ * broker is down, because connections close for many reasons.
  */
 const retryDelayMs = 200;
 
 type BrokerHealth = {
   lastResponseWallMs: number | null;
   /**
-   * The monotonic start time of the oldest health check since the broker's last response, or null if none has started
-   * since.
+   * The monotonic start time of the first health check after the broker's last response, or null if none has started
+   * yet.
    */
   unansweredSinceMs: number | null;
   misses: number;
@@ -68,8 +69,8 @@ export class BrokerHealthCheck {
   }
 
   /**
-   * Reschedules the waiting checks with the current `intervalMs()`. Call it when that interval has changed, for example
-   * after a page has opened.
+   * Reschedules the checks that are not in progress, using the current `intervalMs()`. Call it when that interval has
+   * changed, for example after the user has opened a page.
    */
   reschedule(): void {
     for (const [id, health] of this.#healthByBroker)

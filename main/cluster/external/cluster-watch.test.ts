@@ -81,7 +81,7 @@ async function commitFor(groupIds: readonly string[], { cluster, client }: Watch
   }
 }
 
-test('a frozen broker is shown as unreachable within 5 s, while other brokers and all groups stay visible', async () => {
+test('a frozen broker is shown as unreachable within 5 s, while the other brokers and all groups stay in the view', async () => {
   const all = await watched(3);
   const { cluster, watch } = all;
   const { view } = watch;
@@ -114,7 +114,7 @@ test('a frozen broker is shown as unreachable within 5 s, while other brokers an
   watch.stop();
 });
 
-test('each poll sends at most one OffsetFetch per coordinator', async () => {
+test('each poll batches the groups into one OffsetFetch per coordinator', async () => {
   const all = await watched(6);
   const { cluster, watch, page, client } = all;
   const groupIds = Array.from({ length: 12 }, (_, index) => `group-${index}`);
@@ -133,7 +133,7 @@ test('each poll sends at most one OffsetFetch per coordinator', async () => {
   watch.stop();
 });
 
-test('pollNow() resolves only after the view has been updated, even if no page is open', async () => {
+test('pollNow() updates the view before resolving, even if no page is open', async () => {
   const { cluster, watch, page } = await watched(7);
   page.isOpen = false;
   await cluster.world.runFor(5000);
@@ -151,7 +151,7 @@ test('pollNow() resolves only after the view has been updated, even if no page i
   watch.stop();
 });
 
-test('the view keeps the members of a KIP-848 group while its coordinator moves', async () => {
+test('the view keeps the members of a KIP-848 group during a coordinator change', async () => {
   const all = await watched(5);
   const { cluster, watch, client } = all;
   await commitFor(['new'], all);
@@ -173,7 +173,7 @@ test('the view keeps the members of a KIP-848 group while its coordinator moves'
   watch.stop();
 });
 
-test('a broker that was unregistered while down is queried again after it returns', async () => {
+test('a broker that was unregistered while down is queried again after restarting', async () => {
   const { cluster, watch, client } = await watched(8);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);
@@ -189,7 +189,7 @@ test('a broker that was unregistered while down is queried again after it return
   watch.stop();
 });
 
-test('min.insync.replicas is fetched once a topic is under-replicated', async () => {
+test('min.insync.replicas is not fetched until a topic is under-replicated', async () => {
   const { cluster, watch } = await watched(4);
   const minimaOf = () => new Set(watch.view.view().partitions.map(({ inSyncMin }) => inSyncMin));
   const set = { name: 'min.insync.replicas', configOperation: 0, value: '3' };
@@ -230,7 +230,7 @@ test('a slow first poll does not delay the next one', async () => {
   watch.stop();
 });
 
-test('polls every 2 s with a page open, every 30 s without, and immediately when a page opens', async () => {
+test('polls every 2 s while a page is open, every 30 s otherwise, and immediately when a page opens', async () => {
   const { cluster, watch, page } = await watched(1);
   await cluster.world.runFor(20_000);
   expect(page.polls).toBeGreaterThanOrEqual(9);
@@ -248,7 +248,7 @@ test('polls every 2 s with a page open, every 30 s without, and immediately when
   watch.stop();
 });
 
-test('a broker failure produces events, and if all brokers fail, the last view stays visible with an error', async () => {
+test('a broker failure produces events, and a failure of all brokers keeps the last view and reports an error', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

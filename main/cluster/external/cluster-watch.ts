@@ -40,7 +40,9 @@ const unwatchedIntervalMs = 30_000;
  * frozen broker is shown as unreachable within 5 s.
  */
 const healthCheckIntervalMs = 1500;
-/** The pause after a poll is at least this many times the poll's duration. */
+/**
+ * To limit the load on a slow cluster, the regular pause between polls is at least this multiple of a poll's duration.
+ */
 const pauseFactor = 9;
 const retryMs = 2000;
 const retryMsMax = 60_000;
@@ -54,9 +56,9 @@ export class ClusterWatcher {
   #timer: Timer | null = null;
   #isPolling = false;
   #isStopped = false;
-  /** True if `pollNow` was called after the latest poll began, so another poll must follow immediately. */
+  /** True if `pollNow` was called after the latest poll began. If that poll succeeds, another follows immediately. */
   #isStale = false;
-  /** Sequence numbers of the last poll started and the last poll finished. */
+  /** The sequence number of the poll that started most recently. */
   #lastStartedPoll = 0;
   #lastFinishedPoll = 0;
   /** Why the last poll failed, or null if it succeeded. */
@@ -103,7 +105,10 @@ export class ClusterWatcher {
     });
   }
 
-  /** Runs the first poll. Throws ClusterError if no broker responds or the login fails. */
+  /**
+   * Runs the first poll and schedules the next. Throws ClusterError if the first poll fails, for example because no
+   * broker responds.
+   */
   async start(): Promise<void> {
     await this.#poll();
     this.#schedulePoll();
@@ -119,8 +124,8 @@ export class ClusterWatcher {
   }
 
   /**
-   * Polls the cluster now, including the data that most polls skip. Resolves when that poll finishes, or after
-   * `withinMs` (default 2 s).
+   * Polls the cluster as soon as possible, including the data that most polls skip. Resolves when that poll finishes,
+   * or after `withinMs` (default 2 s).
    */
   async pollNow(withinMs?: number): Promise<void> {
     const before = this.#lastStartedPoll;
@@ -199,7 +204,7 @@ export class ClusterWatcher {
       this.#applyObservation(observation);
       this.#failures = 0;
       // Slow polls lengthen the polling interval. Do not count the first poll, which also opens the connections, or a
-      // poll that waited for a timeout.
+      // poll that may have waited for a timeout.
       const isRepresentative =
         this.#pollCount > 1 &&
         brokerFailureCount === this.#brokerFailureCount &&
@@ -281,7 +286,7 @@ export class ClusterWatcher {
     const current = [...gaps].map(([what, reason]) => ({ what, reason }));
     const lookedWallMs = this.#options.clock.wallMs();
     const changed = { ...external, lookedWallMs, gaps: current, isControllerSilent };
-    // Publish after every poll, even if nothing changed, so that the UI can show how old its data is.
+    // Publish after every successful poll, even if nothing changed, so that the UI can show how old its data is.
     this.view.setFacts({ clusterId, external: changed });
   }
 

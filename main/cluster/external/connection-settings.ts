@@ -35,7 +35,8 @@ export type ConnectionSettings = {
 };
 
 /**
- * Combines the user's settings and secrets into a client configuration. Throws ClusterError if something is missing.
+ * Combines the user's settings and secrets into a client configuration. Throws ClusterError if something is missing or
+ * invalid.
  */
 export function resolveConnectionSettings(
   settings: ExternalSettings,

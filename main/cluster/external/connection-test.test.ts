@@ -1,4 +1,4 @@
-// Runs the connection test against servers that are each misconfigured in one way.
+// Runs the connection test against fake servers, most of which are misconfigured in one way.
 
 import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -131,7 +131,7 @@ test('all stages pass when every advertised address is reachable', async () => {
   expect(report.steps.map(({ stage }) => stage)).toEqual(['resolve', 'tcp', 'api-versions', 'metadata', 'advertised']);
 });
 
-test('at most 500 advertised brokers are tried', async () => {
+test('at most 500 advertised broker addresses are tested', async () => {
   const report = await run(await broker((own) => Array.from({ length: 600 }, () => own)));
   expect(report.brokers).toHaveLength(500);
 });
@@ -173,7 +173,7 @@ test('the next bootstrap address is tried when one is unreachable', async () => 
   expect(report.steps.filter(({ outcome }) => outcome === 'failed').map(({ stage }) => stage)).toEqual(['tcp']);
 });
 
-test('a server that never responds is distinguished from one that closes the connection', async () => {
+test('a server that never responds and a server that closes the connection get different messages', async () => {
   expect(lastOf(await run(await startSilentServer(false), {}, 300))).toMatchObject({
     stage: 'api-versions',
     message: expect.stringContaining('does not respond') as string,
@@ -194,7 +194,7 @@ test('detects a plaintext client on a TLS listener, and a TLS client on a plaint
   });
 });
 
-test('a trusted certificate is described, and untrusted or expired ones are rejected with the reason', async () => {
+test('a trusted certificate is described, and untrusted or expired certificates are rejected with the reason', async () => {
   const { authority, expiredBroker } = await getTestCertificates();
   const trusting = { protocol: 'SSL' as const, tls: { ...noTls, trusted: authority.certificate } };
   const port = await broker(undefined, {});

@@ -1,6 +1,7 @@
-// Tests a connection in stages: resolve → TCP → TLS → ApiVersions → login → Metadata → every advertised address. Each
-// stage reports its result, and a failure includes advice. Like a client, the test stops at the first bootstrap address
-// that returns metadata. Every wait has a timeout, and the cluster is never changed.
+// Tests a connection in stages: DNS → TCP → TLS → ApiVersions → SASL login → Metadata → the brokers' advertised
+// addresses. The TLS and SASL stages run only if the protocol uses them. Each stage reports its result, and a failure
+// includes advice. Like a client, the test stops at the first bootstrap address that returns metadata. Every wait has a
+// timeout, and the cluster is never changed.
 
 import { lookup } from 'node:dns/promises';
 import { splitIntoChunks } from '../../core/chunks.ts';
@@ -34,7 +35,7 @@ import {
 import { formatHostAndPort, type ConnectionSettings } from './connection-settings.ts';
 import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 
-/** The functions that resolve host names and detect TLS. Tests replace them with fakes. */
+/** The functions that resolve host names and detect TLS. Tests can replace them with fakes. */
 export type DnsAndTlsLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
@@ -52,7 +53,10 @@ export type ConnectionTestOptions = {
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
   readonly lookups?: DnsAndTlsLookups;
-  /** Called as each step finishes. */
+  /**
+   * Called with the result of each step. The steps for the advertised addresses are reported together, after all have
+   * finished.
+   */
   readonly onStep?: (step: ConnectionStep) => void;
 };
 
@@ -239,7 +243,7 @@ class ConnectionTest {
     }
   }
 
-  /** Discovers the listener's SASL mechanisms. Returns null if it needs no login or does not list them. */
+  /** Discovers the listener's SASL mechanisms. Returns null if it needs no login or if they cannot be determined. */
   async #mechanisms(where: NodeEndpoint): Promise<readonly string[] | null> {
     try {
       const client = await this.#connect(where);

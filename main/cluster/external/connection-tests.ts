@@ -24,8 +24,8 @@ export class ConnectionTestRunner {
   }
 
   /**
-   * Starts a connection test and returns its id. If `last` is given, it runs after the broker checks and can add
-   * further steps.
+   * Starts a connection test and returns its id. The optional `last` callback runs after the test, even a failed one,
+   * and can add further steps.
    */
   begin(
     settings: ConnectionSettings,

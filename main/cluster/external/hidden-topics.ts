@@ -1,5 +1,5 @@
-// Distinguishes deleted topics from topics that this user may no longer describe. Both disappear from the list of all
-// topics, but a Metadata request that names a forbidden topic gets an authorization error.
+// Distinguishes deleted topics from topics that this user is no longer authorized to describe. Both disappear from the
+// list of all topics, but a Metadata request that names a forbidden topic gets an authorization error.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -20,8 +20,8 @@ export class HiddenTopicDetector {
   }
 
   /**
-   * Returns the hidden topics, which an earlier poll listed but which this user may no longer describe. `listed` holds
-   * the topics that are listed now.
+   * Returns the hidden topics: topics that an earlier poll listed, but that this user is no longer authorized to
+   * describe. `listed` holds the topics in the current Metadata response.
    */
   async poll(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, requestedTopicsMax);

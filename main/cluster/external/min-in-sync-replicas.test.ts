@@ -5,7 +5,7 @@ import { MissingPollData } from './missing-poll-data.ts';
 test.each([
   [500, undefined],
   [501, 'requested for only 500 of 501 under-replicated topics'],
-])('with %i under-replicated topics, the reported gap is: %s', async (count, gap) => {
+])('with %i under-replicated topics, the reason reported for missing data is: %s', async (count, gap) => {
   const partitions = [
     { partition: 0, leader: 1, leaderEpoch: 0, partitionEpoch: 0, replicas: [1, 2], inSyncReplicas: [1] },
   ];

@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 
 export class MissingPollData extends Map<string, string> {
   /**
-   * True if a request in this poll got no response. The poll may then have waited for a timeout, so its duration must
-   * not affect the polling interval.
+   * True if `fail` was called for a request that got no response. The poll may then have waited for a timeout, so its
+   * duration must not affect the polling interval.
    */
   hasUnansweredRequest = false;
 

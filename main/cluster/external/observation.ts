@@ -33,7 +33,7 @@ export type ClusterObservation = {
   readonly ends: ReadonlyMap<string, PartitionOffsetRange>;
   /** `min.insync.replicas` by topic. It is fetched only for under-replicated topics. */
   readonly inSyncMinima: ReadonlyMap<string, number>;
-  /** Size on disk in bytes, by broker and `topic-partition`. */
+  /** Size on disk in bytes, by broker and `topic-partition`. Most polls reuse the sizes from an earlier poll. */
   readonly sizes: ReadonlyMap<number, ReadonlyMap<string, number>>;
   readonly groups: ReadonlyMap<string, { readonly coordinator: number; readonly report: ObservedGroup }>;
   readonly quorum: QuorumView;

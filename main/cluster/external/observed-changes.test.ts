@@ -77,7 +77,7 @@ test('a topic recreated between two polls produces a deletion and a creation', (
   ).toEqual(['topic.deleted', 'topic.created']);
 });
 
-test('a topic that the user temporarily may not describe is reported as neither deleted nor created', () => {
+test('a topic that the user is temporarily unauthorized to describe is reported as neither deleted nor created', () => {
   const hidden = { ...buildObservation(), topics: new Map(), hiddenTopics: new Set(['orders']) };
   expect(deriveEventsBetweenPolls(buildObservation(), hidden)).toEqual([]);
   expect(deriveEventsBetweenPolls(hidden, buildObservation())).toEqual([]);
@@ -96,7 +96,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('the first poll reports every replica, and after new records only the leader is reported again', () => {
+test('the first poll reports every replica, and new records cause a new report only for the leader replica', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, buildObservation(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

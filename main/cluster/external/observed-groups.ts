@@ -1,4 +1,4 @@
-// Fetches every group's members and committed offsets from its coordinator.
+// Fetches the members and offsets of an external cluster's groups from their coordinators.
 
 import type { GroupDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
@@ -21,7 +21,7 @@ import { isTransientCoordinatorError } from '../cluster-error.ts';
 import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
-/** The maximum number of groups per DescribeGroups or OffsetFetch request. */
+/** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */
 const groupsPerRequest = 50;
 
 type Listed = ListGroupsResponse['groups'][number];
@@ -34,8 +34,8 @@ type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 const orphanPollsMax = 15;
 
 /**
- * Polls the consumer groups of an external cluster. If a coordinator does not respond, its groups keep their last known
- * state, so that they do not disappear from the view when a broker goes down.
+ * Polls the groups of an external cluster. If a coordinator does not respond, its groups keep their last known state,
+ * so that they do not disappear from the view when a broker goes down.
  */
 export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
@@ -186,7 +186,7 @@ async function shareOffsetsOf(
 
 /**
  * Combines a group's description and offsets into a report. Returns null if the coordinator is loading or moving,
- * because the group would wrongly appear to have no members or offsets.
+ * because a report would then wrongly show no members or offsets.
  */
 function report(
   { groupId, protocolType, groupState }: Listed,

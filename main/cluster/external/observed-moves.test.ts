@@ -56,7 +56,7 @@ test('a reassignment that starts during a poll is shown by the next poll', async
   expect(await poll()).toEqual(moving);
 });
 
-test('a reassignment cancelled during a poll is not shown as a missing replica', async () => {
+test('a reassignment that is cancelled during a poll is shown until the broker’s metadata catches up', async () => {
   const { poll, move, keepMetadata } = await observed();
   await poll();
   await move([1, 4]);
@@ -67,7 +67,7 @@ test('a reassignment cancelled during a poll is not shown as a missing replica',
   expect(await poll()).toEqual(notMoving);
 });
 
-test('a reassignment stays visible while the controller is unreachable', async () => {
+test('a reassignment is still shown while the controller is unreachable', async () => {
   const { poll, move, client } = await observed();
   await poll();
   await move([1, 4]);

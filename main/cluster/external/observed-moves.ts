@@ -1,6 +1,6 @@
 // Tracks the reassignments of an external cluster. A poll gets the replica lists from a broker and the reassignments
 // from the controller, so a reassignment can start or end between the two responses. To stay consistent, a reassignment
-// is shown only if both responses list the same replicas for its partition.
+// is shown only while its replicas match those in the broker's metadata.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -27,7 +27,7 @@ export class ReassignmentObserver {
     return this.#last.size > 0;
   }
 
-  /** Lists the reassignments in progress, or returns null if the request fails. */
+  /** Lists the reassignments in progress. If the request fails, it records the reason in `gaps` and returns null. */
   async poll(gaps: MissingPollData): Promise<Moves | null> {
     try {
       const topics = await listReassignments(this.#client, null);
@@ -46,8 +46,8 @@ export class ReassignmentObserver {
   }
 
   /**
-   * Returns `topics` with each reassignment added to its partition. `reported` is the result of `poll` in the same
-   * cycle.
+   * Returns `topics` with the reassignments added to their partitions. `reported` is the latest result of `poll`, or
+   * null if the controller's list is unavailable.
    */
   join(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
     const earlier = this.#last;

@@ -110,7 +110,7 @@ function isReplicaUnchanged(
   return then?.end === now?.end && then?.start === now?.start;
 }
 
-/** Builds a replica's report. A follower's offsets are null, because Kafka does not report them to clients. */
+/** Builds a replica's report. A follower's offsets are null, because the poll fetches offsets only from leaders. */
 function buildReplicaReport(
   { ends, inSyncMinima, sizes }: ClusterObservation,
   { topic, topicId }: TopicReport,

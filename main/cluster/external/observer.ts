@@ -32,8 +32,8 @@ const sizesOnDisk = 'sizes on disk';
 /** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
 /**
- * Log start offsets and log sizes change slowly, so only every tenth poll is a full poll that refreshes them. A poll
- * that finds a new topic is also a full poll.
+ * Log start offsets and log sizes change slowly, so most polls skip them. A full poll, which refreshes them, runs at
+ * least once in this many polls.
  */
 const fullPollInterval = 10;
 const firstVersionWithFencedBrokers = 2;
@@ -52,8 +52,8 @@ export class ClusterObserver {
   #sizes: ClusterObservation['sizes'] = new Map();
   #sizesGap: string | null = null;
   /**
-   * True if the log sizes of a broker could not be fetched although it passes its health checks. The next poll then
-   * requests the sizes again.
+   * True if the DescribeLogDirs request to a broker failed although that broker passes its health checks. The next poll
+   * then requests the sizes again.
    */
   #areSizesMissing = false;
   #starts = new Map<string, number>();
@@ -97,8 +97,7 @@ export class ClusterObserver {
       // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
       quorum.then((observed) => (observed.isControllerSilent || !listsReassignments ? null : this.#moves.poll(gaps))),
       this.#hidden.poll(this.#topics),
-      // During a reassignment, fetch log sizes on every poll, because they are the only measure of the reassignment's
-      // progress.
+      // During a reassignment, fetch log sizes on every poll, because they show the reassignment's progress.
       isFullPoll || this.#moves.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
@@ -243,7 +242,8 @@ export class ClusterObserver {
 
   async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<ObservedQuorum> {
     const emptyQuorum = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
-    // A ZooKeeper cluster has no quorum to describe, so take the controller id from the Metadata response.
+    // If the cluster does not support DescribeQuorum, as with ZooKeeper, take the controller id from the Metadata
+    // response.
     if (!this.#client.serves(describeQuorumApi as Api))
       return { ...emptyQuorum, leaderId: nodeIdOrNull(metadata.controllerId) };
     try {
@@ -272,7 +272,7 @@ type ObservedQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 
-/** Errors that occur briefly during a leader change, and are therefore not shown to the user. */
+/** Errors that occur briefly during a leader change or topic deletion, and are therefore not shown to the user. */
 const transientErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,

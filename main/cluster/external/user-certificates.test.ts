@@ -13,13 +13,13 @@ test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
   (name) => {
     const pem = certificatesToPem(fixture(name), name);
     expect(subject(pem)).toBe('CN=Highwater authority');
-    // The result is the same for pasted text, and for the Base64 form used in Kubernetes secrets.
+    // The result is the same for pasted text, and for the Base64 form that Kubernetes secrets use.
     if (!name.endsWith('.der')) expect(certificatesToPem(decodeTextFile(fixture(name)), 'it')).toBe(pem);
     expect(certificatesToPem(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
   },
 );
 
-test('a chain keeps its order, and a key is read from PEM or DER', async () => {
+test('a certificate chain stays in order, and a private key is read from PEM or DER', async () => {
   const made = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const other = certificatesToPem(fixture('ca.der'), 'it');
   const chain = certificatesToPem(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');

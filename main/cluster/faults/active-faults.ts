@@ -71,7 +71,6 @@ export class ActiveFaults {
     return found;
   }
 
-  /** Returns null if the fault is not active. */
   find(faultId: string): ActiveFault | null {
     return this.#faults.find(({ id }) => id === faultId) ?? null;
   }

@@ -21,7 +21,7 @@ test.each<[Partial<ErrorFault>, string]>([
   expect(findFaultValidationError({ ...fault, ...change })).toContain(problem);
 });
 
-test('an error fault passes its failure count to a restarted broker, and is removed at its limit', async () => {
+test('an error fault’s failure count survives a broker restart, and the fault is removed after the configured number of failures', async () => {
   const control = new FaultControl({
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     brokerIds: () => [1],

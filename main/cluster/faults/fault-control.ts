@@ -15,8 +15,8 @@ export type FaultControlOptions = {
   readonly clock: Clock;
   readonly brokerIds: () => readonly number[];
   /**
-   * Sends a command to a broker process. Returns false if the process is stopped or frozen, so that the caller does not
-   * wait for its confirmation.
+   * Sends a command to a broker process. Returns false if no confirmation can be expected, for example because the
+   * process is stopped.
    */
   readonly send: (brokerId: number, command: BrokerCommand) => boolean;
   readonly record: (entry: JournalEntry, cause: EventId | string | null) => EventId;
@@ -31,8 +31,8 @@ export type FaultControlOptions = {
  */
 const confirmTimeoutMs = 2000;
 /**
- * A `hold` fault pauses one matching request or response. If none arrives within this time, the fault is cleared,
- * because the page or command that added it may have exited.
+ * How long a `hold` fault waits for a request or response to pause. If none matches within this time, the fault is
+ * cleared, because the page or command that added it may have exited.
  */
 const waitForMessageMs = 120_000;
 const usedUpFaultsMax = 1000;
@@ -74,8 +74,8 @@ export class FaultControl {
   }
 
   /**
-   * Resends the faults after a broker was added or removed, because a network fault that targets all other brokers then
-   * covers different links.
+   * Resends the faults after a broker was added or removed. That changes which links are affected by a network fault
+   * that targets all other brokers.
    */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
@@ -105,8 +105,8 @@ export class FaultControl {
   }
 
   /**
-   * Drops the message that a `hold` fault has paused, and breaks that message's connection. Throws ClusterError if the
-   * fault holds no message.
+   * Drops the message that a `hold` fault has paused, breaks that message's connection, and clears the fault. Throws
+   * ClusterError if the fault holds no message.
    */
   async drop(faultId: string): Promise<void> {
     const active = this.#active.find(faultId);
@@ -156,7 +156,8 @@ export class FaultControl {
   }
 
   /**
-   * Records how many requests an `error` fault has failed so far, and removes the fault when that reaches its `count`.
+   * Records how many requests an `error` fault has failed so far, and removes the fault once that number reaches the
+   * fault's `count`.
    */
   requestsFailed(faultId: string, failedRequests: number): void {
     const fault = this.#active.find(faultId)?.fault;
@@ -193,7 +194,10 @@ export class FaultControl {
     return active;
   }
 
-  /** Throws ClusterError if no active fault has this id. */
+  /**
+   * Removes an active fault and records that in the journal. The caller must send the change to the brokers. Throws
+   * ClusterError if no active fault has this id.
+   */
   #end(faultId: string, cause: string, fate: 'message.released' | 'message.dropped' = 'message.released'): ActiveFault {
     const removed = this.#active.remove(faultId);
     const { fault, held } = removed;

@@ -23,7 +23,7 @@ test('a one-way network cut is enforced by the brokers at both ends', () => {
   expect(listBrokersAffectedByFault(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('cutting a broker off from "everyone" affects its links to all brokers and clients, and no others', () => {
+test('a network cut between a broker and "everyone" affects only that broker’s links to other brokers and to clients', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],
@@ -69,7 +69,7 @@ test('disk and clock faults affect only their own broker', () => {
   expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noFaults);
 });
 
-test('a hold fault is enforced only by the broker that handles the request, not by its peer', () => {
+test('a hold fault is enforced only by the broker that handles the request, not by the sender', () => {
   const hold: Fault = {
     kind: 'hold',
     brokerId: 1,

@@ -1,4 +1,4 @@
-// Works out, from the faults injected into a cluster, what each broker must enforce. Pure.
+// Validates injected faults, and works out which of them each broker must enforce. Pure.
 
 import { findFaultParameterError } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
@@ -66,8 +66,8 @@ type Effect<K extends OwnKind> = (
 ) => BrokerFaults;
 
 /**
- * For each kind of fault, a function that adds the fault to a broker's `BrokerFaults`. Network faults are handled in
- * link-conditions.ts instead.
+ * For each kind of fault except network faults, a function that adds the fault to a broker's `BrokerFaults`. Network
+ * faults are handled in link-conditions.ts.
  */
 const effects: { readonly [K in OwnKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {

@@ -41,8 +41,9 @@ export function buildOffsetFetchRequest(
 export type OffsetFetchGroupResponse = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
- * Extracts a group's committed offsets. Partitions without a commit are omitted. The returned `errorCode` also reflects
- * partition errors, so that a pending transactional commit is not mistaken for a missing offset.
+ * Extracts a group's committed offsets, omitting partitions without a commit and topics whose id is unknown. The
+ * returned `errorCode` also reflects partition errors, so that a pending transactional commit is not mistaken for a
+ * missing offset.
  */
 export function extractCommittedOffsets(
   group: OffsetFetchGroupResponse,

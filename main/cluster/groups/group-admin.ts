@@ -1,5 +1,4 @@
 // Backend for the Groups screen. It describes and deletes groups, and resets, deletes and restores their offsets.
-// Kafka's error messages are passed through unchanged.
 
 import type { OffsetResetInput, OffsetTarget } from '../../contract/endpoints/groups.ts';
 import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';

@@ -1,5 +1,4 @@
-// Sends requests to a group's coordinator. While the coordinator is moving or loading, it looks the coordinator up
-// again and retries.
+// Sends requests to a group's coordinator, with retries that cover a coordinator change.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -34,8 +33,9 @@ export class GroupCoordinatorClient {
   }
 
   /**
-   * Sends a request to the group's coordinator, and retries while the coordinator is moving or loading. `errorSource`
-   * returns the part of the response whose error code is checked for that.
+   * Sends a request to the group's coordinator. It retries a limited number of times, for example after a network error
+   * or while the coordinator is moving or loading. `errorSource` selects the part of the response whose error code
+   * decides whether to retry.
    */
   async send<Q, P>(
     groupId: string,

@@ -1,5 +1,5 @@
-// Describes consumer groups (KIP-848), share groups (KIP-932) and streams groups (KIP-1071). DescribeGroups reports
-// them as dead, so each type needs its own API.
+// Describes consumer groups (KIP-848), share groups (KIP-932) and streams groups (KIP-1071). DescribeGroups covers only
+// classic groups, so each of these types needs its own API.
 
 import type { GroupDetail, GroupMemberDetail } from '../../contract/group-views.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

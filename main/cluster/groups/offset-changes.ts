@@ -1,5 +1,5 @@
-// Keeps a history of the offset changes made through Highwater, with the previous offsets, so that a change can be
-// undone exactly. Pure.
+// Keeps a history of the offset changes made through Highwater, with the previous offsets, and plans how to undo a
+// change. Pure.
 
 import * as v from 'valibot';
 import type { CommittedOffset } from './committed-offsets.ts';
@@ -55,8 +55,8 @@ type UndoPlan = {
   /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
   /**
-   * A partition whose offset has changed again since the change being undone, or null if there is none. `now` is its
-   * current offset.
+   * The first partition whose offset has changed again since the change being undone, or null if there is none. `now`
+   * is its current offset, or null if that offset was deleted.
    */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };

@@ -73,7 +73,7 @@ async function undo(): Promise<unknown> {
   return settle(admin['groups.undoOffsetChange']({ groupId, number: change?.number ?? -1 }));
 }
 
-test('a reset and its undo work even if the change cannot be saved to disk', async () => {
+test('a reset can be applied and undone even if the change cannot be saved to disk', async () => {
   isDiskFull = true;
   await settle(admin['groups.reset'](toStart));
   expect(await undo()).toEqual({ partitions: 3 });

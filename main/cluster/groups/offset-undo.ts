@@ -1,5 +1,5 @@
 // Undoes offset resets and deletions made through Highwater. The old offsets are saved before the change, and are
-// restored only if the group's offsets have not been modified since.
+// restored only if the affected offsets have not been modified since.
 
 import type { OffsetChangeView } from '../../contract/group-views.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -26,8 +26,7 @@ type OffsetUndoOptions = {
 };
 
 /**
- * How long the UI still lists an offset change that cannot be undone, together with the reason. The time is measured
- * from the change.
+ * An offset change that cannot be undone is still shown in the UI, with the reason, for this long after it was made.
  */
 const blockedChangeShownMs = 3_600_000;
 
@@ -92,8 +91,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the group's newest offset change that can be undone. If none can, returns the newest recent change, with
-   * the reason in `problem`. Returns null if there is neither.
+   * Returns the group's newest offset change that can be undone. Otherwise it returns the newest change within
+   * `blockedChangeShownMs` whose undo is blocked, with the reason in `problem`. Returns null if there is neither.
    */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;

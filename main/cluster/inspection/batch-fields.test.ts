@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { previewBytesAsText } from './batch-fields.ts';
 
-test.each(['é', '€', '😀'])('a text preview that would split %s ends before that character', (character) => {
+test.each(['é', '€', '😀'])('a truncated text preview does not split the multi-byte character %s', (character) => {
   const start = 'a'.repeat(121 - Buffer.byteLength(character));
   expect(previewBytesAsText(Buffer.from(`${start}${character}more`))).toBe(`${start}… (125 bytes)`);
 });

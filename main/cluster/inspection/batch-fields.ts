@@ -87,7 +87,8 @@ function describeAttributes(batch: RecordBatch): string {
 }
 
 /**
- * Returns the fields of the record whose length prefix begins at `start`. Throws RangeError if the record is malformed.
+ * Returns the fields of the record whose length prefix begins at `start`. Throws RangeError if a field cannot be read,
+ * for example because it extends past the end of `bytes`.
  */
 export function describeRecordFields(
   bytes: Buffer,

@@ -122,8 +122,8 @@ function forEachRecord(
 }
 
 /**
- * Determines whether compaction keeps a record, and why. `latest` maps each key to its last record. Pass null instead
- * for a record of an aborted transaction.
+ * Determines whether compaction keeps a record, and why. `latest` maps each key to its last record. For a record of an
+ * aborted transaction, `latest` must be null.
  */
 function classifyRecord(
   batch: RecordBatch,

@@ -57,7 +57,8 @@ function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: Fie
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    // The frame is truncated or malformed. Keep the fields that were decoded so far.
+    // The frame is truncated, is malformed, or has more than `fieldsShownMax` fields. Keep the fields that were decoded
+    // so far.
     endsEarly = true;
   }
   return { fields, endsEarly, recordCount: reading.recordCount, frame };
@@ -73,7 +74,7 @@ class TreeReader {
   #count = 0;
 
   constructor(frame: CapturedFrame, explain: FieldExplainer) {
-    // Read 64-bit integers without clamping, to show the values that the client actually sent.
+    // Read 64-bit integers without clamping, to show the values that were actually sent.
     this.#reader = new WireReader(Buffer.from(frame.bytes, 'base64'), { wide: true });
     this.#gaps = frame.gaps;
     this.#explain = explain;

@@ -1,4 +1,4 @@
-// Helpers that read parts of a broker's files and always close them.
+// Helpers for reading a broker's files while the broker may be changing or deleting them.
 
 import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
 

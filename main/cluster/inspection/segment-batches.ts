@@ -1,4 +1,4 @@
-// Reads batches of a `.log` file by position. It reads only headers where possible, because a segment may be a
+// Reads batches of a `.log` file by position. It never loads the whole file at once, because a segment may be a
 // gigabyte.
 
 import type { BatchView } from '../../contract/endpoints/segments.ts';
@@ -105,8 +105,8 @@ export function compressionNameOf(batch: RecordBatch): string {
 }
 
 /**
- * Reads the header of the batch at `position`, or returns an error message if no valid batch starts there. The caller
- * must not access the returned batch's records, because they have not been read.
+ * Reads the header of the batch at `position`, or returns an error message if the header is invalid or the batch is cut
+ * off. The caller must not access the returned batch's records, because they may not have been read.
  */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;

@@ -79,7 +79,7 @@ test('batches are listed with their CRC status, and trailing garbage is reported
   expect(inspect.batches(location, 1, 10).problem).toContain('no batch begins at 1');
 });
 
-test('the decoded fields cover every byte of a batch and its records, with and without compression', async () => {
+test('the decoded fields cover the whole batch and each record, with and without compression', async () => {
   const { inspector: inspect, second } = inspector();
   for (const position of [0, second]) {
     const { fields, list, records, bytes, batch } = await inspect.batch({ ...location, position });
@@ -144,7 +144,7 @@ test('the compaction preview keeps the last record per key, and shows which offs
   ]);
 });
 
-test('the compaction preview drops aborted records, and they do not supersede earlier records', async () => {
+test('the compaction preview drops aborted records, and does not let an aborted record supersede an earlier one', async () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -164,7 +164,7 @@ test('the compaction preview drops aborted records, and they do not supersede ea
   expect(preview.sample.map(({ fate }) => fate)).toEqual(['superseded', 'stays', 'aborted', 'aborted']);
 });
 
-test('the compaction preview stops at its byte limit and reports partial counts', () => {
+test('the compaction preview stops at the byte limit and reports partial counts', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);

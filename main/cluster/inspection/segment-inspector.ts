@@ -180,8 +180,8 @@ export class SegmentInspector {
 }
 
 /**
- * Lists a batch's records with their byte positions. The positions refer to the returned `bytes`, which are the
- * decompressed records if the batch is compressed.
+ * Lists up to `batchRecordsShownMax` records of a batch with their byte positions. The positions refer to the returned
+ * `bytes`, which are the decompressed records if the batch is compressed.
  */
 function listRecords(batch: RecordBatch): {
   readonly list: readonly StoredRecordView[];

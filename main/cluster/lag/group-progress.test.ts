@@ -31,12 +31,12 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
 
 const lastCommit = (second: number, interval = 5): number => second - (second % interval);
 
-test('a group that commits every 5 s is reported as caught up although its lag is never zero', () => {
+test('a group that commits every 5 s is reported as caught up despite a lag that is never zero', () => {
   const statuses = observe(120, (second) => [[lastCommit(second) * 100, second * 100 + 20]]);
   expect(new Set(statuses.slice(10))).toEqual(new Set(['caught-up']));
 });
 
-test('a group is catching-up if its lag shrinks from commit to commit, and falling-behind if it grows', () => {
+test('a group is "catching-up" if the lag shrinks from commit to commit, and "falling-behind" if the lag grows', () => {
   const statusesAt = (rate: number) => observe(60, (second) => [[lastCommit(second) * rate, 50_000 + second * 100]]);
   expect(new Set(statusesAt(150).slice(10))).toEqual(new Set(['catching-up']));
   expect(new Set(statusesAt(50).slice(10))).toEqual(new Set(['falling-behind']));
@@ -54,23 +54,23 @@ test('time without unread records does not count towards the stall timeout', () 
   expect(observe(400, (second) => [[5, second < 300 ? 5 : 6]]).indexOf('stalled')).toBe(360);
 });
 
-test('a group that commits every two minutes is not reported as stalled once its commit interval is known', () => {
+test('a group that commits every two minutes is not reported as stalled once the commit interval is known', () => {
   const statuses = observe(900, (second) => [[lastCommit(second, 120), second + 1]]);
   expect(statuses.slice(120)).not.toContain('stalled');
 });
 
-test('a group whose lag is only transaction markers has no status until that is checked, and is then caught up', () => {
+test('a group whose lag consists only of transaction markers has no status before the unread record check, and is caught up afterwards', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });
 
-test('an active group whose unread records were deleted is not caught up until it commits again', () => {
+test('an active group whose unread records were deleted is not reported as caught up before the next commit', () => {
   const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
   expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
   expect(statuses[90]).toBe('caught-up');
 });
 
-test('a group without members is reported as stopped unless it keeps committing offsets', () => {
+test('a group without members is reported as stopped unless offsets are still being committed', () => {
   const options = { hasMembers: false };
   expect(observe(20, () => [[5, 10]], options).indexOf('stopped')).toBe(10);
   expect(observe(20, (second) => [[second < 15 ? 5 : 8, 10]], options).at(-1)).toBe('stopped');

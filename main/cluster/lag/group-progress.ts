@@ -6,8 +6,8 @@ import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/
 import { partitionName } from '../../core/ids.ts';
 
 /**
- * A group is stalled if it has unread records but commits nothing for `missedCommits` times its usual commit interval.
- * That timeout is clamped between `stallMsMin` and `stallMsMax`.
+ * A group is stalled if a partition has unread records but its offset does not advance within the stall timeout. That
+ * timeout is `missedCommits` times the group's usual commit interval, clamped between `stallMsMin` and `stallMsMax`.
  */
 const stallMsMin = 60_000;
 const stallMsMax = 15 * 60_000;
@@ -25,8 +25,8 @@ const intervalsKept = 5;
 const stoppedAfterMs = 10_000;
 const rewoundForMs = 60_000;
 /**
- * A group counts as caught up if its latest commit has reached the end offsets that were observed at least this long
- * before it.
+ * A group with lag can still count as caught up, if its latest commit has reached the end offsets of roughly this long
+ * before that commit.
  */
 const caughtUpWithinMs = 5000;
 const trendMs = 15_000;
@@ -47,8 +47,8 @@ type PartitionProgress = { readonly position: number; readonly waitingSinceMs: n
  */
 type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
 /**
- * The sums of a group's committed offsets and of its lag, sampled right after a commit or while nothing is unread. The
- * lag trend uses only these samples, because between commits the lag grows even if the group keeps up.
+ * The sum of a group's committed offsets and the sum of its lag, sampled right after a commit or while nothing is
+ * unread. The lag trend uses only these samples, because between commits the lag grows even if the group keeps up.
  */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
@@ -91,8 +91,8 @@ export class GroupStatusTracker {
   }
 
   /**
-   * Adds an observation of the group and returns its status, or null if the observations so far are not enough to
-   * determine one.
+   * Adds an observation of the group and returns its status. Returns null if the status cannot be determined reliably,
+   * for example after too few observations.
    */
   observe(group: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     this.#observedAtMs = nowMs;
@@ -147,8 +147,8 @@ export class GroupStatusTracker {
     const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
     const recent = before(caughtUpWithinMs);
     if (last.position >= recent.position + recent.lag) return 'caught-up';
-    // The group is catching up if its lag is lower than `trendMs` ago, or more than 10% lower than `caughtUpWithinMs`
-    // ago. The second test detects the end of a burst sooner.
+    // The group is catching up if its lag is lower than it was `trendMs` ago, or more than 10% lower than it was
+    // `caughtUpWithinMs` ago. The second test detects the end of a burst sooner.
     return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
   }
 

@@ -1,4 +1,5 @@
-// Stores the peak lag of each group for each minute of the last 24 hours, using a bounded amount of memory. Pure.
+// Stores the peak lag of each group for each minute of the last 24 hours. With many groups, adjacent minutes are merged
+// to bound the memory use. Pure.
 
 import * as v from 'valibot';
 import { lagHistoryIntervalMs, lagHistorySpanMs, type LagHistoryView } from '../../contract/lag-views.ts';
@@ -14,10 +15,7 @@ const spanMinutes = lagHistorySpanMs / lagHistoryIntervalMs;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const runSchema = v.tuple([count, v.pipe(count, v.minValue(1), v.maxValue(spanMinutes)), count, v.picklist([0, 1])]);
-/**
- * A run-length encoded history entry: consecutive minutes in which a group had the same peak lag. A group with constant
- * lag needs only one entry per app session.
- */
+/** A run-length encoded history entry: consecutive minutes that are stored with the same peak lag. */
 type Run = [firstMinute: number, minutes: number, lag: number, isLowerBound: 0 | 1];
 
 export const storedLagHistorySchema = v.object({
@@ -90,13 +88,13 @@ export class LagHistory {
 
   /**
    * Drops minutes that are older than 24 hours or lie in the future, and merges entries to stay within `runsMax`.
-   * Future minutes exist if the system clock was set back.
+   * Future minutes can exist if the system clock was set back.
    */
   #advanceTo(minute: number): void {
     if (minute === this.#minute) return;
     this.#minute = minute;
     const oldest = minute - spanMinutes + 1;
-    // The number of entries that each group may keep. One is reserved for the current minute.
+    // The number of entries that each group may keep. Subtract 1 to leave room for the current minute.
     const share = Math.floor(runsMax / Math.max(1, this.#groups.size)) - 1;
     for (const [groupId, stored] of this.#groups) {
       const runs = stored.filter((run) => endOf(run) > oldest && run[0] <= minute);

@@ -1,5 +1,6 @@
 // Monitors the consumer groups of a local or external cluster. It determines each group's status, stores its lag
-// history, and raises alerts for the groups that the user watches. On request, it also computes a group's lag in time.
+// history, and raises alerts for the groups that the user watches. On request, it also computes the age of a group's
+// oldest unread record.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
@@ -30,9 +31,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * For a group without members, the background check for unread records runs only up to this lag, which could consist of
- * transaction markers alone. A larger lag is not checked, because an abandoned group's records are usually old and
- * expensive for the broker to read.
+ * For a group without members, the background check for unread records covers only partitions with at most this lag.
+ * Such a small lag could consist of transaction markers alone. A larger lag is not checked, because an abandoned
+ * group's records are usually old and expensive for the broker to read.
  */
 const markerLagMax = 10;
 
@@ -73,8 +74,8 @@ export class LagMonitor {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    // Determine a group's status only while its coordinator delivers fresh offsets. Otherwise the view still holds the
-    // last known offsets, and the group would look stalled.
+    // Determine a group's status only while its coordinator delivers fresh offsets. With stale offsets, the group would
+    // look stalled.
     const isPolled = view.facts.external === null || view.facts.problem === null;
     const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
     const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));

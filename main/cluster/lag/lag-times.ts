@@ -1,5 +1,5 @@
-// Computes a group's lag in time, which is the age of its oldest unread record, and the time left until retention
-// deletes that record. Pure.
+// Computes the age of a group's oldest unread record, and the time left until `retention.ms` lets the broker delete an
+// unread record. Pure.
 
 import { hasUnknownLag, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';

@@ -1,5 +1,5 @@
-// Finds a group's oldest unread record in a partition by fetching at the group's committed offset. Estimating that
-// record's age from offsets and rates would be wrong for compacted, transactional or bursty topics.
+// Finds a group's oldest unread record in a partition by fetching from the group's position. Estimating that record's
+// age from offsets and rates would be wrong for compacted, transactional or bursty topics.
 
 import { groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView } from '../../contract/views.ts';
@@ -23,7 +23,10 @@ export type UnreadRecordLookupResult =
   | { readonly kind: 'none'; readonly untilOffset: number }
   | { readonly kind: 'failed'; readonly problem: string; readonly isRefused: boolean };
 
-/** A cached result expires after this time, because compaction may have removed the record in the meantime. */
+/**
+ * After this time, `lookUp` fetches a cached result again, because compaction may have removed the record in the
+ * meantime.
+ */
 const resultLifetimeMs = 5 * 60_000;
 const failureLifetimeMs = 5000;
 const resultsMax = 20_000;
@@ -52,8 +55,8 @@ export class OldestUnreadRecordCache {
   }
 
   /**
-   * Returns the cached result for the group's position in this partition, or null if there is none. A `none` result is
-   * ignored once the log has grown.
+   * Returns the cached result for the group's position in this partition, or null if nothing is cached. A result of the
+   * kind `none` is ignored once the log has grown.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
@@ -129,8 +132,8 @@ export class OldestUnreadRecordCache {
   }
 
   #keep({ key }: Search, result: UnreadRecordLookupResult): void {
-    // Cache a permanent failure for as long as a success. For example, each retry of a denied fetch would add a line to
-    // the cluster's authorizer log.
+    // Cache a permanent failure for as long as a success, to avoid useless retries. For example, each retry of a denied
+    // fetch would add a line to the cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
     this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });

@@ -1,5 +1,5 @@
-// Reads one profile from an AWS credentials file. Profiles that get their keys from another service (SSO, roles,
-// instance credentials) are rejected with an explanation. Pure.
+// Reads one profile from an AWS credentials file. A profile without keys of its own, such as an SSO or role profile, is
+// rejected with an explanation. Pure.
 
 import { ClusterError } from '../../cluster-error.ts';
 import type { AwsCredentials } from './sigv4.ts';

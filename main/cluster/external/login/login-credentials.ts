@@ -1,5 +1,6 @@
-// Resolves a connection's SASL credentials. They come from the connection form, from environment variables or from a
-// file that the user named. No other source is ever consulted, not even cloud instance metadata.
+// Resolves a connection's SASL credentials. Passwords and keys come from the connection form, from environment
+// variables or from a file that the user named. They are never looked up anywhere else, such as in cloud instance
+// metadata.
 
 import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
 import { readClientConfig, type ClientConfig } from '../../../serde/client-config/client-config.ts';
@@ -82,9 +83,8 @@ function givenLogin(
 }
 
 /**
- * Parses a client configuration file, or returns null if the text is not one. It first tries without `profile`, because
- * a saved connection may still carry an unrelated AWS profile name. `profile` is used only if the file has several
- * profiles to choose from.
+ * Parses a client configuration file, or returns null if the text is not one. `profile` is used only if the file has
+ * several profiles to choose from, because a saved connection may still carry an unrelated AWS profile name.
  */
 function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
   try {

@@ -1,5 +1,5 @@
 // Fetches OAuth tokens with the client credentials grant (RFC 6749, 4.4), as Kafka's client does (KIP-768): the id and
-// secret go in the Authorization header and the scope in the body. A token is reused for 80% of its lifetime.
+// secret go in the Authorization header and the scope in the body. A token is normally reused for 80% of its lifetime.
 
 import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../../runtime/node/node-http.ts';
 import { parseRetryAfterMs } from '../../../runtime/node/paced-http-client.ts';
@@ -147,9 +147,9 @@ export class OAuthTokenProvider {
   }
 
   /**
-   * Requests a token. The first attempt form-encodes the client id and secret, as RFC 6749 (2.3.1) requires. If the
+   * Requests a token. The first attempt URL-encodes the client id and secret, as RFC 6749 (2.3.1) requires. If the
    * endpoint rejects that, a second attempt sends them unencoded, as Kafka's client does by default. Some servers
-   * accept only the unencoded form. Later requests reuse the form that worked.
+   * accept only unencoded credentials. Later requests reuse the variant that worked.
    */
   async #requestToken(): Promise<HttpResponse> {
     if (this.#acceptedHeader !== null) return this.#post(this.#acceptedHeader);
