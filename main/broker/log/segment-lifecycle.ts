@@ -40,7 +40,7 @@ export class SegmentLifecycle {
   }
 
   /**
-   * Seals the active segment, snapshots the producer state, starts a new segment and syncs the old one in the
+   * Seals the active segment, snapshots the producer state and starts a new segment. The old segment is synced in the
    * background.
    */
   roll(baseOffset: Offset): Segment {

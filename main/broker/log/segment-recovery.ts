@@ -16,7 +16,7 @@ const checkedTailBytes = 64 * 1024;
 export type SegmentRecoveryOptions = {
   /** True if the machine has not lost power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
-  /** True for the active segment, whose index files are not rewritten until they are next needed. */
+  /** True for the active segment. Recovery leaves it unsealed and defers rewriting its offset and time index files. */
   readonly isActive: boolean;
   /** Called for each valid batch. If it throws RecordsError, the segment is truncated before that batch. */
   readonly onBatch: (batch: RecordBatch) => void;

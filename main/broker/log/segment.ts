@@ -79,7 +79,7 @@ export class Segment {
   #bytesSinceLastIndexEntry = 0;
   /** The largest timestamp and the last offset of its batch. Null until first needed. */
   #maxTimestamp: TimestampOffset | null = null;
-  /** The first batch's timestamp, from which time-based rolling is measured. Null until known. */
+  /** The largest timestamp in the first batch, from which time-based rolling is measured. Null until known. */
   #firstBatchTimestamp: number | null = null;
   /** True if `seal` still has to add the final time index entry and trim the index files. */
   #isUnsealed = false;
@@ -171,8 +171,9 @@ export class Segment {
   }
 
   /**
-   * Returns the last time index entry, which retention depends on. The index has no checksum, so the entry is compared
-   * with the batch that it points to, and the indexes are rebuilt on a mismatch.
+   * Returns the segment's largest timestamp, as stored in the last time index entry. Retention depends on this value
+   * and the index has no checksum, so the entry is compared with the batch that it points to. The indexes are rebuilt
+   * on a mismatch.
    */
   #checkedLastTime(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
@@ -195,8 +196,8 @@ export class Segment {
   }
 
   /**
-   * The first batch's timestamp, from which compaction lag is measured. Infinity if the segment is empty or that batch
-   * has no timestamp.
+   * The largest timestamp in the first batch, from which compaction lag is measured. Infinity if the segment is empty
+   * or that batch has no timestamp.
    */
   get firstBatchTimestamp(): number {
     const timestamp = this.#loadFirstBatchTimestamp();
@@ -426,14 +427,14 @@ export class Segment {
     this.#lacksIndexFiles = true;
   }
 
-  /** True if the index files are not preallocated yet. In that case, call `completeFiles` after an append. */
+  /** True if `completeFiles` still has to be called after an append, to create or preallocate the index files. */
   get isIncomplete(): boolean {
     return !this.#isPreallocated;
   }
 
   /**
-   * Creates any missing index files, and preallocates them once the segment has been written to. Appends do not depend
-   * on either step.
+   * Creates the index files that `createLogFile` left out. If preallocation is enabled, also preallocates them once the
+   * segment has been written to. Appends do not depend on either step.
    */
   completeFiles(): void {
     if (this.#lacksIndexFiles) {
@@ -512,7 +513,10 @@ export class Segment {
     }
   }
 
-  /** Renames the files to `.deleted`, which recovery discards, and returns the paths to remove later. */
+  /**
+   * Adds the `.deleted` suffix to the segment's files, so that recovery discards them. Returns the new paths, for the
+   * caller to remove later.
+   */
   markDeleted(): string[] {
     this.offsetIndex.entries.releaseMemory();
     this.timeIndex.entries.releaseMemory();
@@ -557,7 +561,7 @@ export class Segment {
 
 /**
  * The position in `chunk` of the first batch that ends at or after `offset`. Null if that batch is not completely in
- * the chunk.
+ * the chunk, or if the search hits a malformed header.
  */
 function positionOf(chunk: Buffer, offset: number): number | null {
   const header = new RecordBatch(chunk);

@@ -49,7 +49,7 @@ export class ShutdownMarkers {
 
   /**
    * Writes the marker that lets the next start detect whether the machine lost power. Call this method only after all
-   * logs are open. The marker is then missing after an interrupted recovery, so the next start repeats that recovery.
+   * logs are open, so that an interrupted recovery is repeated at the next start.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);

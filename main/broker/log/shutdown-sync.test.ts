@@ -105,7 +105,7 @@ test('a record that is appended between the sync and the close survives a power 
 });
 
 test.each(['', '/00000000000000000000.log'])(
-  'a shutdown counts as unclean if the unsynced directory entry t-5%s is lost',
+  'a shutdown counts as unclean if the unsynced path t-5%s is missing at the next start',
   async (file) => {
     const { world, directory } = createDirectory(1, slowSyncMs);
     await stop(world, directory);

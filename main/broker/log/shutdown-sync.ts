@@ -1,9 +1,9 @@
 // Syncs the logs of a directory for a clean shutdown, without blocking.
 //
-// A log has up to eight files and directories to sync, but only its `.log` file holds records. Recovery can rebuild the
-// others: the indexes, the producer snapshot and the leader epochs. On a disk that takes 20 ms per sync, as on a Mac,
-// syncing them all would take a minute for a few hundred replicas. The records are therefore synced first. If that was
-// fast, all other files are synced too.
+// A log can have eight files and directories to sync, but only `.log` files hold records. Recovery can rebuild the
+// indexes, the producer snapshot and the leader epochs. On a disk that takes 20 ms per sync, as on a Mac, syncing
+// everything would take a minute for a few hundred replicas. The records are therefore synced first. The other files
+// are synced for all logs only if the disk proved to be fast.
 
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -14,8 +14,8 @@ import type { PartitionLog } from './partition-log.ts';
  */
 const concurrentLogsMax = 256;
 /**
- * The disk counts as slow if syncing the records exceeds both of these limits: `slowTotalMs` in total, and
- * `slowPerLogMs` for each log with unsynced records.
+ * The disk counts as slow if syncing the records takes longer than this. With many unsynced logs, the limit rises to
+ * `slowPerLogMs` per log.
  */
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;

@@ -26,8 +26,8 @@ const retentionRatioMax = 2;
  */
 const slabBytes = 64 * 1024;
 /**
- * Caching a large append without copying it keeps its whole request frame in memory. That is allowed only if the frame
- * is at most this fraction of the cache size.
+ * A large append may be cached without copying even if it is only a small part of its request frame. The whole frame
+ * then stays in memory, so it must not exceed this fraction of the cache size.
  */
 const frameFractionMax = 1 / 4;
 /** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */
@@ -87,9 +87,9 @@ export class TailCache {
   /**
    * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit.
    *
-   * The records are copied if they would otherwise keep a much larger request frame in memory. Small copies go into 64
-   * KB buffers (slabs) that the cache owns. Entries are evicted in order, so each slab is soon freed as a whole. With
-   * Node's shared buffer pool instead of slabs, the cache retained eight times its size limit.
+   * Records are usually copied if they would otherwise keep a much larger request frame in memory. Small copies go into
+   * 64 KB buffers (slabs) that the cache owns. Entries are evicted in order, so each slab is soon freed as a whole.
+   * With Node's shared buffer pool instead of slabs, the cache retained eight times its size limit.
    *
    * One request frame often holds the batches of several partitions. If the previous entry already keeps the same frame
    * in memory, the records are neither copied nor counted again. Copying them took a tenth of the CPU time under
@@ -163,7 +163,7 @@ export class LogTailCache {
 
   /**
    * Reads cached batches, starting at `startOffset`, and adds them to `into`. The limits work as in Segment.read.
-   * Returns the bytes added, or -1 if `startOffset` is not cached.
+   * Returns the bytes added, or -1 if the log's cache is empty or starts after `startOffset`.
    */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
     const first = this.#entries[this.#head];

@@ -1,5 +1,4 @@
-// Resolves ListOffsets queries, using the time indexes to find the first record at or after a timestamp, or the record
-// with the largest timestamp.
+// Resolves ListOffsets queries against one log. Queries by timestamp use the time indexes.
 
 import { toLeaderEpoch, toOffset, type Offset } from '../../core/ids.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';

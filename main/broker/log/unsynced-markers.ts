@@ -57,8 +57,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Removes the marker files of the rolled segments whose end offset is in the range (from, to]. Those segments are now
-   * synced or deleted.
+   * Removes the marker files of the rolled segments whose end offset is in the range (from, to]. Called when those
+   * segments no longer need a sync.
    */
   removeEnds(from: number, to: number = Number.POSITIVE_INFINITY): void {
     for (const end of this.#ends) {

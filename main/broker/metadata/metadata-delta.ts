@@ -3,8 +3,8 @@
 //
 // Replay is deterministic, so every node derives the same image from the same log. Replay never modifies the previous
 // image, which other components may still be using: a map is copied on its first change, and unchanged parts are
-// shared. A record that changes an unknown broker, topic or partition fails an assertion, because skipping the record
-// would let this node's metadata diverge from that of the other nodes.
+// shared. An inconsistent record, such as a PartitionChangeRecord for an unknown partition, fails an assertion.
+// Skipping it would let this node's metadata diverge from that of the other nodes.
 
 import { present, unreachable } from '../../core/assert.ts';
 import type {

@@ -1,4 +1,4 @@
-// MetadataLoader, MetadataDelta and the images that they publish.
+// Tests how MetadataLoader and MetadataDelta turn metadata records into images.
 
 import { describe, expect, it } from 'vitest';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';

@@ -131,7 +131,10 @@ export function replicaDirectoryId(partition: PartitionRegistration, brokerId: n
   return index < 0 ? null : (partition.directories[index] ?? directoryUnassigned);
 }
 
-/** Whether a replica's directory is online, given the online directories in its broker's registration (KIP-858). */
+/**
+ * Whether a replica's directory is online, given the online directories in its broker's registration (KIP-858). The
+ * directory is assumed to be online if it is not assigned yet or the broker lists no directories.
+ */
 export function isDirectoryOnline(directory: string, online: readonly string[]): boolean {
   if (directory === directoryLost) return false;
   if (directory === directoryUnassigned || directory === directoryMigrating) return true;

@@ -9,7 +9,7 @@ export type MetricLabels = Readonly<Record<string, string>>;
 export type SampleFamily = {
   readonly name: string;
   readonly type: SampleType;
-  /** The Prometheus help text, which holds the name of the MBean and its attribute. */
+  /** The Prometheus help text. For an MBean metric, it names the MBean and the attribute. */
   readonly help: string;
   readonly samples: { readonly labels: MetricLabels; readonly value: number }[];
 };

@@ -1,6 +1,5 @@
-// A broker's `/metrics` endpoint. Values are collected only during a scrape, so the endpoint has no cost between
-// scrapes. With thousands of partitions, the page is built over several event-loop iterations, so its values may be a
-// few milliseconds apart.
+// A broker's `/metrics` endpoint. Values are collected only during a scrape. With thousands of partitions, the page is
+// built over several event-loop iterations, so its values are not all from the same instant.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';

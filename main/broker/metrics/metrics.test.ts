@@ -65,7 +65,7 @@ const batchOf = (cluster: SimulatedCluster, count: number): Buffer =>
   );
 
 describe('broker metrics', () => {
-  it('count produced records by broker, topic, request and version', async () => {
+  it('produced records and Produce requests are counted per broker, topic and API version', async () => {
     const cluster = await clusterWithTopic();
     const records = batchOf(cluster, 5);
     const leader = await produce(cluster, 0, records);
@@ -96,7 +96,7 @@ describe('broker metrics', () => {
     });
   });
 
-  it('keep the broker totals but drop the topic’s series when a topic is deleted', async () => {
+  it('deleting a topic drops its series but keeps the broker totals', async () => {
     const cluster = await clusterWithTopic();
     const leader = await produce(cluster, 1, batchOf(cluster, 3));
     await cluster.send(1, deleteTopicsApi, { topics: [{ name: 'orders' }], topicNames: [], timeoutMs: 5000 });
@@ -107,7 +107,7 @@ describe('broker metrics', () => {
     expect(valueOf(families, 'kafka_controller_kafkacontroller_globaltopiccount')).toBe(0);
   });
 
-  it('reflect a dead broker in the ISR, controller and quorum epoch metrics', async () => {
+  it('the ISR, controller and quorum epoch metrics reflect a dead broker', async () => {
     const cluster = await clusterWithTopic();
     const victim = cluster.controllerId;
     const [witness = 1] = cluster.ids.filter((id) => id !== victim);
@@ -140,7 +140,7 @@ describe('broker metrics', () => {
     expect(await sums(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
   });
 
-  it('count groups and their offsets on the coordinator', async () => {
+  it('the group coordinator reports its number of groups and committed offsets', async () => {
     const cluster = await clusterWithTopic();
     await cluster.send(1, findCoordinatorApi, { key: '', keyType: 0, coordinatorKeys: ['readers'] });
     const ofGroup = await cluster.until(1, '__consumer_offsets', (partitions) =>

@@ -13,7 +13,10 @@ export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_p
 
 /** A client's rate tracker may be discarded after being unused for this long. Kafka uses the same value. */
 const rateIdleMsMax = 3_600_000;
-/** The maximum number of per-client rate trackers. Unused trackers are evicted first, then the oldest ones. */
+/**
+ * The maximum number of per-client rate trackers. At this limit, those idle for `rateIdleMsMax` are evicted first, then
+ * the oldest ones.
+ */
 const rateCountMax = 10_000;
 /** The number of muted connections at which `mute` starts to remove expired entries. */
 const mutedCountToTidy = 1000;
@@ -47,7 +50,10 @@ export class ClientQuotas {
     return this.#image().clientQuotas.size === 0;
   }
 
-  /** Adds `amount` to the client's measured usage, and returns the throttle time in milliseconds. */
+  /**
+   * Adds `amount` to the client's measured usage, and returns the throttle time in milliseconds. Returns 0 without
+   * measuring if no quota applies to the client.
+   */
   use(kind: QuotaKind, client: QuotaClient, amount: number): number {
     const limit = this.#limit(kind, client);
     if (limit === null) return 0;
@@ -66,7 +72,10 @@ export class ClientQuotas {
     this.#rate(`${kind}\0${limit.sharedBy}`, nowMs).record(-amount, nowMs);
   }
 
-  /** The maximum usage that the quota allows in one whole window. Fetch responses are capped at this size. */
+  /**
+   * The largest burst that the quota allows within its measurement window, or Infinity if no quota applies. A
+   * consumer's Fetch `maxBytes` is capped at this value.
+   */
   maxInWindow(kind: QuotaKind, client: QuotaClient): number {
     const limit = this.#limit(kind, client);
     return limit === null ? Number.POSITIVE_INFINITY : (limit.bound * (this.#sampleCount - 1) * this.#sampleMs) / 1000;

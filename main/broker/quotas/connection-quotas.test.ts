@@ -157,7 +157,7 @@ describe('a client listener other than the inter-broker listener', () => {
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,OTHER:PLAINTEXT,CONTROLLER:PLAINTEXT',
   };
 
-  it('has its own connection limit, which can be changed dynamically', async () => {
+  it("a listener's own max.connections is enforced and can be changed dynamically", async () => {
     const cluster = await start({ ...two, 'listener.name.other.max.connections': '1' });
     expect(await cluster.world.settle(connectOnce(cluster, otherPort))).toSatisfy(quick);
     const second = connectOnce(cluster, otherPort);
@@ -173,7 +173,7 @@ describe('a client listener other than the inter-broker listener', () => {
     expect((await cluster.world.settle(second)).respondedMs).not.toBeNull();
   });
 
-  it('counts towards max.connections, but never blocks connections to the inter-broker listener', async () => {
+  it('connections to a client listener count towards max.connections, but never block the inter-broker listener', async () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
     // The test's own admin connection already counts towards the limit.
     expect((await connectMany(cluster, 1)).every(quick)).toBe(true);

@@ -1,6 +1,6 @@
-// Wraps the client listener's handlers in quota enforcement. It records each request's usage, returns the throttle time
-// in the response, and mutes the connection for that long (KIP-219). If no quotas are defined, requests pass straight
-// through.
+// Wraps the client listener's handlers in quota enforcement. The wrapper records a request's usage, returns the
+// throttle time in the response, and mutes the connection for that long (KIP-219). Follower fetches and the APIs in
+// `exemptApis` are not throttled.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Route } from '../../wire/net/route.ts';
@@ -70,8 +70,8 @@ function throttled(
       const bandwidthMs = quotas.use('consumer_byte_rate', context, bytes);
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
-        // The consumer is over its quota, so drop the records from the response and stop counting their bytes. The
-        // consumer fetches them again after the throttle time.
+        // The consumer is over its byte rate or request quota, so drop the records from the response and stop counting
+        // their bytes. The consumer fetches them again after the throttle time.
         quotas.unrecord('consumer_byte_rate', context, bytes);
         finished = emptyThrottledResponse(original as FetchRequest, response as Writable<FetchResponse>);
       }

@@ -8,8 +8,8 @@
 import type { QuorumTimeouts } from './quorum-types.ts';
 
 /**
- * An election timeout must last at least this many disk syncs: one on the candidate and one on a voter. The request and
- * fetch timeouts get an extra margin.
+ * The election timeout must allow for this many disk syncs: one on the candidate and one on a voter. The request and
+ * fetch timeouts below allow for slightly more.
  */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
@@ -38,7 +38,10 @@ const waitsKept = 32;
 /** Scheduling delays shorter than this are normal on any machine and are ignored. */
 const waitMsMin = 50;
 const waitMsMax = 2000;
-/** The minimum factor by which the fetch timeout must change before the change is reported. */
+/**
+ * The factor by which the fetch timeout must change before the change is reported. A return to the configured value is
+ * always reported.
+ */
 const announcedChange = 1.25;
 
 export type TimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
@@ -65,8 +68,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // An idle leader delays its Fetch response by up to half the configured fetch timeout. The extended timeout must
-    // allow for that time in addition to any scheduling delays.
+    // An idle leader holds a Fetch before it responds. Allow half the configured fetch timeout for that wait, in
+    // addition to any scheduling delays.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 

@@ -118,7 +118,7 @@ export type RaftTransport = {
   ): Promise<RaftApis[Name]['response']>;
 };
 
-/** Kafka's `controller.quorum.*` and `metadata.*` settings. */
+/** The raft settings. Most correspond to Kafka's `controller.quorum.*` and `metadata.*` settings. */
 export type RaftConfig = {
   readonly electionTimeoutMs: number;
   /**
@@ -130,7 +130,7 @@ export type RaftConfig = {
   readonly electionBackoffMaxMs: number;
   readonly requestTimeoutMs: number;
   readonly retryBackoffMs: number;
-  /** The size limit of a Fetch response (`controller.quorum.fetch.max.bytes`). */
+  /** The size limit of a Fetch response (`controller.quorum.fetch.max.bytes`). The first batch may exceed it. */
   readonly fetchBytesMax: number;
   /** The size limit of a FetchSnapshot response (`controller.quorum.fetch.snapshot.max.bytes`). */
   readonly fetchSnapshotBytesMax: number;
@@ -180,10 +180,7 @@ export type RaftNodeOptions<R> = {
   readonly directoryId: string;
   /** Path of `__cluster_metadata-0`. Created if missing, but its parent must exist. */
   readonly directory: string;
-  /**
-   * The configured voters. At kraft.version 1 the log defines the voter set, and only the addresses in this list are
-   * used.
-   */
+  /** The configured voters. At kraft.version 1 the log defines the voter set, and this list only supplies addresses. */
   readonly voters: readonly Voter[];
   /** Name of the controller listener, as advertised to other nodes. */
   readonly listenerName: string;

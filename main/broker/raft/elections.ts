@@ -67,8 +67,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Rejects a candidate if this node has already voted for the same node id with a different directory id. A different
-   * directory id means a different replica, so granting the request would be a second vote in this epoch.
+   * Rejects a candidate that has the node id, but not the directory id, of the candidate that this node already voted
+   * for. It is a different replica, so granting the request would be a second vote in this epoch.
    */
   #directoryMismatchRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
@@ -184,9 +184,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Counts a vote or pre-vote response. A prospective node counts only pre-votes, and a candidate only votes, both only
-   * from the current epoch. A voter may grant any number of pre-votes, so counting a pre-vote as a vote could elect two
-   * leaders.
+   * Counts a vote or pre-vote response from the current epoch. A prospective node counts only pre-votes. A candidate
+   * counts only binding votes: a voter may grant any number of pre-votes, so counting them could elect two leaders.
    */
   onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;

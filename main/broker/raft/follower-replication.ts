@@ -144,8 +144,8 @@ export class FollowerReplication {
   }
 
   /**
-   * Discovers the leader by fetching from a random voter or bootstrap server, one at a time. Every fetch response names
-   * the leader known to the responder.
+   * Discovers the leader by fetching from a random voter or bootstrap server, one at a time. The response names the
+   * leader if the responder knows it.
    */
   discoverLeader(): void {
     const { role } = this.#core;

@@ -10,7 +10,7 @@ import type { CommittedBatch, LeaderAndEpoch, RaftListener, RecordCodec } from '
 import type { MetadataLog } from './metadata-log.ts';
 
 /**
- * The bytes read per listener in one delivery round. A long log takes several rounds, which keeps the event loop
+ * The log bytes read per listener in one delivery round. A long log takes several rounds, which keeps the event loop
  * responsive.
  */
 const roundBytesMax = 64 * 1024;

@@ -109,8 +109,8 @@ export class MetadataLog implements LogView {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // If the end offset equals that of the earliest snapshot, the last record before it is in the snapshot. Return the
-    // snapshot's id, which has that record's real epoch.
+    // The requested epoch ends exactly where the earliest snapshot ends, so the preceding record is in that snapshot.
+    // Return the snapshot's id, which has that record's real epoch.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }
@@ -183,8 +183,8 @@ export class MetadataLog implements LogView {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // Record the snapshot's voters at the last offset that the snapshot contains. For the bootstrap checkpoint, which
-      // ends at offset 0, that is -1.
+      // Add the snapshot's voters to the history at the last offset that the snapshot contains. That offset is -1 for
+      // the bootstrap checkpoint, which ends at offset 0.
       replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);
@@ -241,7 +241,7 @@ export class MetadataLog implements LogView {
   /**
    * Truncates the log at the first gap in its offsets. The metadata log is never compacted, so a gap means that a
    * segment is missing or belongs to another log. The records after the gap cannot be replayed without the missing
-   * ones. The node fetches them again from the leader.
+   * ones. A follower fetches them again from the leader.
    */
   #truncateAtGap({ journal }: LogEnvironment): void {
     const { sizeBytes, endOffset } = this;

@@ -70,7 +70,7 @@ export class QuorumCore {
   readonly randomBelow: (limit: number) => number;
   readonly peers: PeerRequestTracker;
   role: QuorumRole;
-  /** The highest high watermark seen in any role, or null if none is known. Never decreases. */
+  /** The largest high watermark that this node has known in any role, or null if it knows none. Never decreases. */
   highWatermark: number | null;
   /** Records before this offset are synced and survive a power loss. */
   syncedEndOffset: number;
@@ -290,8 +290,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // This node has just gained or lost its vote, so restart the fetch timeout. If it was an observer with an
-    // unresponsive leader, the timeout had been disabled.
+    // This node has just joined or left the voter set, so restart the fetch timeout. An observer with an unresponsive
+    // leader has no fetch timeout running.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
@@ -439,7 +439,10 @@ export class QuorumCore {
     return () => timeouts.fetchTimeoutMs + scatterMs;
   }
 
-  /** A random backoff after a lost election. Its upper bound doubles with each consecutive loss. */
+  /**
+   * A random backoff after a lost election. Its upper bound doubles with each consecutive loss, up to
+   * `electionBackoffMaxMs`.
+   */
   lossBackoffMs(): number {
     const { retryBackoffMs, electionBackoffMaxMs } = this.timeouts;
     const doublings = Math.min(++this.lostElections, maxBackoffDoublings);

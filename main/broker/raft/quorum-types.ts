@@ -64,8 +64,8 @@ export type QuorumFetchRequest = {
   readonly lastFetchedEpoch: number;
   /**
    * The high watermark known to the replica, or -1 if it knows none. The leader responds without waiting if its own
-   * high watermark is higher. Fetch versions before 18 lack this field, and the default is so large that this never
-   * happens.
+   * high watermark is higher. In Fetch versions before 18, the field defaults to a value that no high watermark
+   * exceeds.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -108,7 +108,10 @@ export type QuorumRequest =
   | UpdateVoterRequest
   | KraftVersionsRequest;
 
-/** Responses carry the responder's epoch and leader, which is how election results spread through the quorum. */
+/**
+ * Most responses carry the responder's epoch and leader, which is how election results spread through the quorum. The
+ * others have epoch -1 and a null leader.
+ */
 type ResponseHeader = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
 export type QuorumVoteResponse = ResponseHeader & { readonly api: 'vote'; readonly granted: boolean };

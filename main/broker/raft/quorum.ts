@@ -77,8 +77,8 @@ export class QuorumStateMachine {
   }
 
   /**
-   * Whether the leadership handover for a shutdown is complete. A resigned leader must first notify all voters. A node
-   * that was not the leader has nothing to hand over.
+   * Whether the leadership handover for a shutdown is complete. A resigned leader must first notify all reachable
+   * voters. A node that was not the leader has nothing to hand over.
    */
   get isShutdownComplete(): boolean {
     const { role } = this.#core;
@@ -274,14 +274,14 @@ export class QuorumStateMachine {
       case 'fetchSnapshot':
         return this.#following.onFetchSnapshotResponse(from, response);
       case 'updateVoter':
-        // As in Kafka, an UpdateRaftVoter response from the leader resets the fetch timeout.
+        // As in Kafka, a successful UpdateRaftVoter response from the leader resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
         core.role.hasUpdatedLeader = true;
         return core.role.heardFromLeader(core.nowMs);
       case 'addVoter':
       case 'removeVoter':
-        // Ignore AddRaftVoter and RemoveRaftVoter responses, because only a voters record in the log confirms the
-        // change. If no such record arrives, this node repeats the request after a fetch timeout.
+        // A successful AddRaftVoter or RemoveRaftVoter response needs no action, because only a voters record in the
+        // log confirms the change. If no such record arrives, this node repeats the request after a fetch timeout.
         return;
       default:
         unreachable(response);

@@ -35,7 +35,8 @@ export type RaftGroupOptions = {
   readonly voterCount: number;
   readonly observerCount?: number;
   /**
-   * Starts the group at kraft.version 1 (KIP-853), with the voters and their directory ids in the bootstrap checkpoint.
+   * Enables voter changes (KIP-853). Unless `startsStatic` is set, the group starts at kraft.version 1, with the voters
+   * in the bootstrap checkpoint.
    */
   readonly dynamic?: {
     readonly autoJoins?: boolean;

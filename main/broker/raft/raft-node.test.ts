@@ -174,7 +174,7 @@ describe('a quorum of three', () => {
 });
 
 describe('observers', () => {
-  it('replicate the log without voting, and keep replicating after a leader change', async () => {
+  it('an observer replicates the log without voting, and keeps replicating after a leader change', async () => {
     const group = new RaftGroup({ seed: 13, voterCount: 3, observerCount: 2 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -190,7 +190,7 @@ describe('observers', () => {
 describe('snapshots', () => {
   const config = { fetchSnapshotBytesMax: 100, retentionBytes: 1000 };
 
-  it('are fetched in chunks by a replica that is behind the log start offset', async () => {
+  it('a replica that is behind the log start offset fetches the snapshot in chunks', async () => {
     const group = new RaftGroup({ seed: 14, voterCount: 3, observerCount: 1, config });
     for (const id of [1, 2, 3]) group.start(id);
     for (let index = 0; index < 30; index++) {
@@ -211,7 +211,7 @@ describe('snapshots', () => {
     expect(group.member(4).listener.records.size).toBe(30);
   });
 
-  it('are loaded first when a node restarts', async () => {
+  it('a restarted node loads its snapshot before replaying the log', async () => {
     const group = new RaftGroup({ seed: 15, voterCount: 1 });
     group.startAll();
     for (const record of ['a', 'b', 'c']) await group.appendAndCommit(record);
@@ -227,7 +227,7 @@ describe('snapshots', () => {
 });
 
 describe('a candidate that loses power before sending its vote requests', () => {
-  it('remembers its own vote after a restart', async () => {
+  it('the candidate remembers its own vote after a restart', async () => {
     const group = new RaftGroup({ seed: 16, voterCount: 3, delayMaxMs: 1 });
     let crashed = 0;
     group.beforeSend = (from, _to, api, request) => {
@@ -251,7 +251,7 @@ describe('a candidate that loses power before sending its vote requests', () => 
 });
 
 describe('appends', () => {
-  it('made in one event-loop iteration are replicated together', async () => {
+  it('appends made in one event-loop iteration are replicated together', async () => {
     const group = new RaftGroup({ seed: 17, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     await group.appendAndCommit('warm');
@@ -263,7 +263,7 @@ describe('appends', () => {
     expect(group.sentCount - before).toBeLessThan(10);
   });
 
-  it('fail without writing anything if the records exceed one batch', async () => {
+  it('an append fails without writing anything if its records exceed one batch', async () => {
     const group = new RaftGroup({ seed: 18, voterCount: 1, config: { batchBytesMax: 1000 } });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -274,7 +274,7 @@ describe('appends', () => {
 });
 
 describe('a metadata log at kraft.version 1', () => {
-  it('takes its voters from the log instead of the configuration, and preserves kraft.version on disk', async () => {
+  it('a node takes its voters from the log instead of the configuration, and keeps kraft.version across a restart', async () => {
     const headerFields = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const directory = '/data/__cluster_metadata-0';
     const group: RaftGroup = new RaftGroup({
@@ -325,7 +325,7 @@ describe('the journal', () => {
 });
 
 describe('a failing disk', () => {
-  it('stops the node before it casts a vote that it cannot persist', async () => {
+  it('a node that cannot persist its vote stops instead of voting', async () => {
     const failed: number[] = [];
     const group = new RaftGroup({ seed: 20, voterCount: 3, onFailure: (nodeId) => failed.push(nodeId) });
     group.startAll();

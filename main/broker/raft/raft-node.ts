@@ -124,7 +124,7 @@ export class RaftNode<R> {
     return this.#voterHistory.last.voters;
   }
 
-  /** The address of a voter or of a node that was reported as leader. Null if unknown. */
+  /** The address at which this node can reach node `id`, or null if it is unknown. */
   addressOf(id: number): Voter | null {
     return this.#addresses.of(id);
   }
@@ -178,10 +178,10 @@ export class RaftNode<R> {
   /**
    * Appends the records atomically as one batch and returns the offset of the last record.
    *
-   * The records are not committed until `onCommit` delivers them, and a leader change before then may discard them. The
-   * caller passes the epoch in which it made its decision, so that records based on stale state cannot be written in a
-   * later epoch. Throws NotLeaderError if this node is not the leader in `epoch`, and BatchTooLargeError if the records
-   * do not fit into one batch.
+   * The caller must treat the records as uncommitted until `onCommit` delivers them, because a leader change may
+   * discard them. The caller passes the epoch in which it made its decision, so that records based on stale state
+   * cannot be written in a later epoch. Throws NotLeaderError if this node is not the leader in `epoch`, and
+   * BatchTooLargeError if the records do not fit into one batch.
    */
   append(epoch: LeaderEpoch, records: readonly R[]): Offset {
     this.#requireLeader(epoch);

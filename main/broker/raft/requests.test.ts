@@ -108,7 +108,7 @@ describe('raft request validation', () => {
 });
 
 describe('a fetcher that is not a replica', () => {
-  it('can read the metadata log', async () => {
+  it('a Fetch without a replica id can read the metadata log', async () => {
     const { leader, epoch } = await settled();
     const response = await leader.node.requests.fetch(withDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     const bytes = fetchApi.response.encodeToBuffer(18, response);

@@ -48,8 +48,8 @@ export class RaftResponseValidator {
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // Until this node has fetched from its leader, that leader's id may have come from a corrupted response. Switch to
-    // the leader named in the new response, but only if the sender is one of the two conflicting leaders.
+    // Until this node has fetched from its leader, the leader id that it holds may have come from a corrupted response.
+    // Switch to the leader named in the new response, provided that the sender is either the old or the new leader.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);

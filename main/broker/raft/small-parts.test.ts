@@ -37,24 +37,24 @@ describe('majority', () => {
 describe('voters', () => {
   const toVoter = (id: number, host: string, port: number) => ({ id: toBrokerId(id), host, port });
 
-  it('are parsed from controller.quorum.voters, including bracketed IPv6 addresses', () => {
+  it('parseQuorumVoters parses controller.quorum.voters, including bracketed IPv6 addresses', () => {
     expect(parseQuorumVoters('1@localhost:9093, 2@[::1]:9094', toVoter)).toEqual([
       { id: 1, host: 'localhost', port: 9093 },
       { id: 2, host: '::1', port: 9094 },
     ]);
   });
 
-  it('that do not match id@host:port are rejected with an error that quotes the entry', () => {
+  it('parseQuorumVoters rejects an entry that is not id@host:port and quotes it in the error', () => {
     expect(() => parseQuorumVoters('1@a:1,b:2', toVoter)).toThrow('"b:2"');
   });
 
-  it('must have unique ids', () => {
+  it('VoterSet rejects duplicate voter ids', () => {
     expect(() => new VoterSet([toVoter(1, 'a', 1), toVoter(1, 'b', 2)])).toThrow('twice');
   });
 });
 
 describe('the quorum-state file', () => {
-  it('stores the directory id of the chosen candidate at data version 1, but not at version 0', () => {
+  it('the directory id of the voted-for candidate is stored at data_version 1, but not at data_version 0', () => {
     const election = { epoch: 7, leader: null, votedFor: 2, votedDirectory: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const text = formatElectionState(election, 1, [1, 2, 3]);
     expect(text).toBe(
@@ -71,7 +71,7 @@ describe('the quorum-state file', () => {
     '[]',
     '{"data_version":2}',
     '{"data_version":0,"leaderEpoch":-1,"leaderId":-1,"votedId":-1}',
-  ])('is rejected as unreadable if it contains %j', (text) => {
+  ])('a quorum-state file that contains %j is rejected as unreadable', (text) => {
     const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
     disk.makeDirectory('/d');
     disk.writeFileAtomic('/d/quorum-state', Buffer.from(text));

@@ -3,7 +3,9 @@
 
 export type SnapshotLimits = {
   readonly recordBytesBetweenSnapshotsMax: number;
-  /** The time after which new records make a snapshot due, or 0 to disable time-based snapshots. */
+  /**
+   * New records make a snapshot due once this much time has passed since the last one. 0 disables time-based snapshots.
+   */
   readonly snapshotIntervalMaxMs: number;
 };
 

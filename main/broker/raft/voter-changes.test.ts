@@ -112,7 +112,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(leader.listener.nextOffset).toBeLessThanOrEqual(offset);
   });
 
-  it('removes its leader, which resigns once the removal is committed', async () => {
+  it('a leader that removes itself from the voters resigns once the removal is committed', async () => {
     const { group, leader } = await settled({ seed: 4 });
     const { nodeId } = leader.node;
     expect(await awaitResponse(group, remove(group, leader, nodeId))).toMatchObject(done);
@@ -189,7 +189,7 @@ describe('a quorum at kraft.version 1', () => {
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
   });
 
-  it('treats a node with a new disk as a new replica, which can be added once the old one is removed', async () => {
+  it('a node with a new disk is a new replica, which can become a voter once its old voter entry is removed', async () => {
     const { group, leader } = await settled({ seed: 7 });
     const lost = leader.node.nodeId === 1 ? 2 : 1;
     const oldDirectoryId = group.directoryIdOf(lost);
@@ -213,14 +213,14 @@ describe('a quorum at kraft.version 1', () => {
 });
 
 describe('nodes with auto-join enabled', () => {
-  it('become voters once they have caught up', async () => {
+  it('an auto-joining node becomes a voter once it has caught up', async () => {
     const { group } = await settled({ seed: 8, dynamic: { autoJoins: true } });
     await group.world.runUntil(() => votersOf(group.member(4)).length === 4, 30_000);
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
   });
 
-  it('replace their old voter entry after losing their disk', async () => {
+  it('an auto-joining node replaces its old voter entry after losing its disk', async () => {
     const { group, leader } = await settled({ seed: 9, observerCount: 0, dynamic: { autoJoins: true } });
     const lost = leader.node.nodeId === 3 ? 2 : 3;
     group.crash(lost);
@@ -235,7 +235,7 @@ describe('nodes with auto-join enabled', () => {
 });
 
 describe('voter change validation', () => {
-  it('rejects requests with the wrong recipient or cluster id, or without a directory id or controller listener', async () => {
+  it('rejects a request that is sent to a follower, has the wrong cluster id, or lacks a directory id or controller listener', async () => {
     const { group, leader } = await settled({ seed: 10 });
     const follower = group.member(leader.node.nodeId === 1 ? 2 : 1);
     expect(add(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
@@ -322,7 +322,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
     return group;
   };
 
-  it('is rejected until every voter has reported support to the leader', async () => {
+  it('the upgrade is rejected until every voter has reported support to the leader', async () => {
     const { leader, group } = await settled({ seed: 16, ...atZero });
     const { epoch } = leader.node.leaderAndEpoch();
     expect(leader.node.kraftUpgradeRefusal(epoch, 1)).toBe(
@@ -333,7 +333,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
     expect(leader.node.kraftVersion).toBe(0);
   });
 
-  it('writes the voters with their directory ids and enables voter changes', async () => {
+  it('the upgrade writes the voters with their directory ids and enables voter changes', async () => {
     const group = await raised(17);
     for (const { node } of group.members.values()) {
       expect(node.kraftVersion).toBe(1);
@@ -349,7 +349,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
       expect(votersOf(member)).toEqual([1, 2, 3, 4].filter((id) => id !== nodeId));
   });
 
-  it('survives a restart from snapshots and cannot be downgraded', async () => {
+  it('kraft.version 1 survives a restart from snapshots and cannot be downgraded', async () => {
     const group = await raised(18);
     for (const member of group.members.values()) snapshot(member);
     for (const id of group.nodeIds) group.crash(id);

@@ -63,7 +63,7 @@ export class VoterHistory {
   }
 
   /**
-   * Drops the history before `startOffset`, but keeps the entry that is in effect at that offset. It becomes current
+   * Drops the history before `startOffset`, except for the last entry before that offset. That entry becomes current
    * again if all later entries are truncated.
    */
   forgetBefore(startOffset: number): void {

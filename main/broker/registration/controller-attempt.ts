@@ -1,5 +1,5 @@
 // A single attempt to send a request to the active controller. It has three outcomes:
-// - `answered`: the controller responded.
+// - `responded`: the controller responded with anything but a top-level NOT_CONTROLLER.
 // - `not-sent`: the request was certainly not applied.
 // - `unknown`: the request may have been applied.
 
@@ -20,7 +20,7 @@ type Attempt<Q> = {
   readonly lane: NodeConnections;
   readonly request: Writable<Q>;
   readonly timeoutMs: number;
-  /** How long to keep waiting for a response after the controller has lost leadership. */
+  /** How long to keep waiting for a response after a new controller has been elected. */
   readonly formerLeaderTimeoutMs: number;
 };
 

@@ -25,8 +25,8 @@ export type ControllerForwardOptions = {
   /** The API name of the client's request, for error messages. */
   readonly apiName: string;
   /**
-   * The time limit for finding a controller and sending the request. Once the request is sent, the channel waits for
-   * the response even past this limit.
+   * The time limit for finding a controller and sending the request. The wait for the response has its own limit,
+   * `responseTimeoutMs`.
    */
   readonly timeoutMs: number;
   /** Whether applying the request twice gives the same response as applying it once. */
@@ -43,8 +43,8 @@ export class ControllerUnavailableError extends Error {
 
 export type ControllerChannel = {
   /**
-   * Sends one of the broker's own requests, which must be safe to repeat. NOT_CONTROLLER responses are retried and
-   * never returned. Rejects with ControllerUnavailableError.
+   * Sends one of the broker's own requests, which must be safe to repeat. A response with a top-level NOT_CONTROLLER
+   * error causes a retry. Rejects with ControllerUnavailableError if no controller responds in time.
    */
   send<Q, P>(api: Api<Q, P>, request: Writable<Q>, options: ControllerSendOptions): Promise<P>;
   /** Forwards a client's request in an Envelope. Resolves to the serialized response, including its header. */
@@ -57,8 +57,9 @@ export type ControllerChannelOptions = ControllerAttemptOptions & {
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
   readonly responseTimeoutMs: number;
   /**
-   * How long to keep waiting for a response after the controller has lost leadership. The wait is worthwhile, because
-   * the former controller learns from the new leader's log whether the request was applied, and then responds.
+   * How long a request that is unsafe to repeat keeps waiting for its response after a new controller has been elected.
+   * The wait is worthwhile, because the former controller learns from the new leader's log whether the request was
+   * applied, and then responds.
    */
   readonly formerLeaderTimeoutMs: number;
   readonly retryBackoffMs?: number;

@@ -1,5 +1,5 @@
-// A pool of connections ("lanes") to the controllers. Each connection carries one request at a time, so a connection
-// that hangs or breaks affects only that request.
+// A pool of connections to the controllers. Each pool entry ("lane") has its own connections and carries one request at
+// a time, so a connection that hangs or breaks affects only that request.
 
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';

@@ -1,5 +1,5 @@
 // The broker's lifecycle with respect to the controller: it registers, sends heartbeats, is unfenced once it is ready,
-// and requests a controlled shutdown.
+// and requests a controlled shutdown. The usual order of phases is:
 //
 // starting → fenced (registered) → running (unfenced) → stopping (controlled shutdown) → stopped
 //
@@ -141,8 +141,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Call this method after applying metadata. If the broker is fenced and has caught up, it sends a heartbeat
-   * immediately, so that it is unfenced sooner.
+   * Call this method after applying metadata. A fenced broker that has just replayed its own registration then sends
+   * its heartbeat early, so that it is unfenced sooner.
    */
   metadataApplied(): void {
     const waits = this.#phase === 'fenced' && (!this.#isCaughtUp || this.#isReadyToUnfence);
@@ -235,8 +235,8 @@ export class BrokerLifecycle {
       // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // Give up after half the session timeout, so that another heartbeat can be sent before the session expires. Wait
-    // for at least one heartbeat interval.
+    // Time out after half the session timeout, so that another heartbeat can be sent before the session expires. The
+    // timeout is never shorter than one heartbeat interval.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);
@@ -252,8 +252,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Returns the time of the next heartbeat. It is sent sooner after a failed attempt, and while the broker is waiting
-   * to be unfenced or to shut down.
+   * Returns the time of the next heartbeat. It is sent sooner if the last one got no response, and while the broker is
+   * waiting to be unfenced or to shut down.
    */
   #nextHeartbeatMs(response: BrokerHeartbeatResponse | null): number {
     const { clock, heartbeatIntervalMs } = this.#options;

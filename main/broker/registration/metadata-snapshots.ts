@@ -1,4 +1,5 @@
-// Writes a snapshot of the loader's metadata image whenever raft reports that one is due.
+// After each committed batch, writes a snapshot of the loader's metadata image if one is due and no metadata
+// transaction is open.
 
 import { imageToRecords } from '../metadata/metadata-image.ts';
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';

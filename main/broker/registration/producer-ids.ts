@@ -31,7 +31,7 @@ export class ProducerIdAllocator {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Resolves to a unique producer id, or to null if no block could be allocated in time. */
+  /** Resolves to a unique producer id, or to null if none could be obtained from the controller. */
   async next(): Promise<number | null> {
     if (!this.#hasAvailableId()) await this.#allocate();
     // There may still be no id, because the allocation failed or because other waiting callers used up the new block.

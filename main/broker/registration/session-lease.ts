@@ -11,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * The end of the waiting period after an expired lease is renewed, which lasts one session timeout. Leadership may
-   * have moved while the lease was expired, and that metadata can arrive later than the heartbeat response.
+   * An expired lease that is renewed stays invalid until this time, one session timeout after the renewal. Leadership
+   * may have moved while the lease was expired, and that metadata can arrive later than the heartbeat response.
    */
   #invalidUntilMs = 0;
 

@@ -2,8 +2,8 @@
 // partitions mean thousands of files, and creating them at once would stall clients, followers and the controller for a
 // second.
 //
-// A partition keeps its previous state on this broker until its change is applied. That is safe, because it looks like
-// any broker that lags behind the metadata log. If a partition changes several times while queued, only the latest
+// A partition keeps its previous state on this broker until its change is applied. That is safe, because the broker
+// behaves as if it lagged behind the metadata log. If a partition changes several times while queued, only the latest
 // change is applied.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
@@ -15,7 +15,10 @@ import type { AssignmentChanges } from './contract.ts';
  * change creates up to six files.
  */
 export const changesPerChunk = 4;
-/** The maximum number of changes applied in one event-loop iteration. */
+/**
+ * The maximum number of queued changes applied in one event-loop iteration. A set of at most this many changes bypasses
+ * an empty queue.
+ */
 export const changesPerIteration = 48;
 
 export type ReplicaAssignmentQueueOptions = {

@@ -1,7 +1,7 @@
 // The queue of appends that are waiting for a partition's high watermark. The queue is sorted by offset, so waiters are
 // released from its front without a search.
 
-/** One partition of an acks=all request, waiting for the high watermark. */
+/** An append to one partition that is waiting for the high watermark, for example on behalf of an acks=all request. */
 export type HighWatermarkWaiter = {
   /** The high watermark at which this waiter completes: the last appended offset plus one. */
   readonly requiredOffset: number;
@@ -54,7 +54,10 @@ export class HighWatermarkWaitQueue {
     for (const wait of waits) if (wait !== undefined && !wait.isSettled) wait.settle(errorCode);
   }
 
-  /** Drops timed-out waiters, which would otherwise accumulate while the high watermark is stalled. */
+  /**
+   * Drops timed-out waiters from the front of the queue. They would otherwise accumulate while the high watermark is
+   * stalled.
+   */
   private dropSettled(): void {
     while (this.waits[this.head]?.isSettled === true) this.shift();
   }

@@ -18,7 +18,7 @@ export type ReplicationConfig = {
   readonly replicaFetchMinBytes: number;
   readonly replicaFetchWaitMaxMs: number;
   readonly replicaFetchBackoffMs: number;
-  /** Upper bound of any Fetch response (`fetch.max.bytes`). */
+  /** The size limit of a Fetch response (`fetch.max.bytes`). The first batch may exceed it. */
   readonly fetchMaxBytes: number;
   /** The maximum number of cached fetch sessions (`max.incremental.fetch.session.cache.slots`). */
   readonly fetchSessionSlotsMax: number;
@@ -39,8 +39,8 @@ export type PartitionAssignment = {
   readonly replicas: readonly BrokerId[];
   readonly inSyncReplicas: readonly BrokerId[];
   /**
-   * The id of the log directory assigned to this broker's replica. If none is assigned, it is absent or one of the
-   * reserved ids of KIP-858.
+   * The id of the log directory assigned to this broker's replica. Without an assigned directory, the field is absent
+   * or holds one of the reserved ids of KIP-858.
    */
   readonly directoryId?: string;
 };
@@ -133,10 +133,14 @@ export type CoordinatorPartitionAccess = {
     leaderEpoch: LeaderEpoch,
     options?: TransactionalAppendOptions,
   ): CoordinatorAppendResult;
-  /** Reads up to the log end offset. Throws ReplicationError if this broker is not the partition's leader. */
+  /**
+   * Reads about `bytesMax` bytes from `fromOffset` on, including records above the high watermark. Throws
+   * ReplicationError, for example if this broker is not the partition's leader.
+   */
   read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorReadResult;
   /**
-   * Calls `listener` whenever the high watermark of a leader partition advances. Returns a function that unsubscribes.
+   * Calls `listener` whenever the partition's high watermark advances, and returns a function that unsubscribes. Throws
+   * ReplicationError if this broker is not the partition's leader.
    */
   onHighWatermark(topic: string, partition: PartitionId, listener: (highWatermark: Offset) => void): () => void;
 };

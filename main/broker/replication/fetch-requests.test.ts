@@ -210,7 +210,7 @@ describe('a consumer fetch', () => {
 });
 
 describe('idle follower fetches', () => {
-  test('from different followers complete together, within their maxWaitMs', async () => {
+  test('the long polls of idle followers complete at the same time, within their maxWaitMs', async () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic();
     const respondedMs: number[] = [];
@@ -276,7 +276,7 @@ describe('a fetch session', () => {
     expect(rows(next)).toMatchObject([{ partitionIndex: 0, logStartOffset: 0 }]);
   });
 
-  test('takes its partitions in turn when a response cannot fit them all within maxBytes', async () => {
+  test('rotates through the partitions when a response cannot fit them all within maxBytes', async () => {
     const cluster = await oneNode(2);
     for (const index of [0, 1])
       await cluster.world.settle(cluster.produce(1, [`p${index}`.padEnd(500, 'x')], { index }));
@@ -313,7 +313,7 @@ describe('a fetch session', () => {
     expect(await code({ sessionId, sessionEpoch: 1 }, 12)).toBe(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
   });
 
-  test('is not created when the cache is full, but the fetch is still served', async () => {
+  test('no session is created when the cache is full, but the fetch is still served', async () => {
     const cluster = new ReplicaCluster({ seed: 9, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     expect((await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
@@ -322,7 +322,7 @@ describe('a fetch session', () => {
     expect(rows(second)).toMatchObject([{ errorCode: 0 }]);
   });
 
-  test('is evicted to make room for a new session after being idle for two minutes', async () => {
+  test('a session that has been idle for two minutes is evicted to make room for a new one', async () => {
     const cluster = new ReplicaCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
@@ -359,14 +359,14 @@ describe('a fetch with an unauthorized topic', () => {
     responses.map(({ topicId, partitions }) => [topicId, partitions[0]?.errorCode, valuesOf(partitions[0])]);
   const refusal = [secretId, ErrorCode.TOPIC_AUTHORIZATION_FAILED, []];
 
-  test('returns an error for that topic and records for the others', async () => {
+  test('returns an error for the unauthorized topic and records for the other topics', async () => {
     const cluster = await twoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
     expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('fails immediately if it has no other topic', async () => {
+  test('fails immediately if the unauthorized topic is the only one requested', async () => {
     const cluster = await twoTopics();
     const startMs = cluster.world.nowMs;
     const topics = both.slice(1);
@@ -375,7 +375,7 @@ describe('a fetch with an unauthorized topic', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  test('keeps waiting when records are appended to that topic', async () => {
+  test('keeps waiting when records are appended only to the unauthorized topic', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let hasResponse = false;
@@ -388,7 +388,7 @@ describe('a fetch with an unauthorized topic', () => {
     expect(codesOf(await cluster.world.settle(waiting, 10))).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('reports the error in every response of its session', async () => {
+  test('repeats the authorization error in every response of a fetch session', async () => {
     const cluster = await twoTopics();
     const opened = await cluster.world.settle(
       guardedFetch(cluster, { ...request([], { sessionEpoch: 0 }), topics: both }),

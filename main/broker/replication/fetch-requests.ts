@@ -108,7 +108,7 @@ export class FetchRequestHandler {
   }
 
   /**
-   * Completes the parked fetches that now have enough data or an error to return. Called once at the end of every
+   * Completes the parked fetches that now have enough data or need an immediate response. Called at the end of every
    * operation that may change a partition.
    */
   wakeAll(): void {
@@ -156,8 +156,8 @@ export class FetchRequestHandler {
     };
   }
 
-  // Creates a session for a full fetch, or updates the existing one for an incremental fetch. Returns an error code if
-  // the session is invalid.
+  // Creates a session for a full fetch, or updates the existing one for an incremental fetch. A sessionless fetch gets
+  // a temporary session. Returns an error code if the requested session is invalid.
 
   private openSession(
     request: FetchRequest,

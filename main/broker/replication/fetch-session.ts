@@ -207,8 +207,8 @@ export class FetchSession {
 
   private leave(entry: FetchSessionEntry): void {
     entry.unwatch();
-    // Stop counting this session's fetches as the follower's progress on the removed partition. Its last fetch must not
-    // add it to the ISR either, because the replica may have gone offline since.
+    // The partition is leaving the session, so the session's later fetches must not count as the follower's progress on
+    // it. The last fetch must not add the follower to the ISR either, because the replica may have gone offline since.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

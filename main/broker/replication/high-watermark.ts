@@ -20,7 +20,7 @@ export type HighWatermarkInput = {
   readonly nowMs: number;
   readonly replicaLagTimeMaxMs: number;
   readonly eligibility: {
-    /** Whether the follower may join the ISR: it is registered and unfenced, and its broker epoch is current. */
+    /** Whether the follower's broker may join the ISR. For example, a fenced broker may not. */
     isEligible(follower: FollowerProgress): boolean;
   };
 };

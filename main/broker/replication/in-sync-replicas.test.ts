@@ -48,7 +48,7 @@ describe('follower progress', () => {
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test("a follower that reaches the leader's earlier log end offset counts as caught up at the time of its previous fetch", () => {
+  test("a follower that reaches the leader's log end offset as of its previous fetch counts as caught up at that time", () => {
     const progress = follower(2, -1, -Infinity);
     updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);

@@ -28,8 +28,8 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * Only a fetch after this time can add the follower to the ISR. Earlier fetches were either already checked for an
-   * ISR expansion, or sent while the follower was still in the ISR.
+   * Only a fetch after this time can add the follower to the ISR. Earlier fetches have already been checked or are no
+   * longer trusted, for example because the follower was removed from the ISR since.
    */
   isrCheckedFetchMs: number;
 };
@@ -115,8 +115,8 @@ export function isCaughtUp(
 }
 
 /**
- * Whether the follower has sent a fetch within `pollAgeMaxMs` that could still add it to the ISR. Each fetch is checked
- * for that only once.
+ * Whether the follower has sent a fetch within the last `pollAgeMaxMs` that has not yet been checked for an ISR
+ * expansion.
  */
 export function hasFetchPendingIsrCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;

@@ -56,8 +56,8 @@ import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
 /**
  * The kind of change that a partition reports to a fetch session:
- * - `data`: there are new records to read.
- * - `watermark`: only the high watermark or log start offset moved.
+ * - `data`: the fetcher may have new records to read.
+ * - `watermark`: the high watermark or log start offset moved, but the fetcher has no new records.
  * - `state`: the leader epoch changed or the partition was closed.
  */
 export type PartitionChangeKind = 'data' | 'watermark' | 'state';
@@ -434,8 +434,8 @@ export class Partition {
       case ErrorCode.INVALID_UPDATE_VERSION:
       case ErrorCode.INVALID_REQUEST:
       case ErrorCode.NEW_LEADER_ELECTED:
-        // The controller has newer partition state, which may include the proposed ISR change. Keep the change pending
-        // until the controller's metadata arrives.
+        // The controller may have newer partition state, which may include the proposed ISR change. Keep the change
+        // pending until the controller's metadata arrives.
         return true;
       default:
         return false;
@@ -539,8 +539,8 @@ export class Partition {
   }
 
   /**
-   * Raises the leader's log start offset, and calls `settle` once all live replicas have raised theirs. Throws
-   * ReplicationError or LogError.
+   * Raises the leader's log start offset, and calls `settle` once all live replicas have raised theirs. `settle`
+   * receives an error code if leadership is lost first. Throws ReplicationError or LogError.
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();
@@ -565,8 +565,8 @@ export class Partition {
   }
 
   /**
-   * Appends fetched records, and advances the high watermark and log start offset towards the leader's values. Neither
-   * offset moves past the end of the local log.
+   * Appends fetched records, and advances the high watermark towards the leader's value. The leader's log start offset
+   * is adopted once the local high watermark has reached it.
    */
   appendAsFollower(records: Buffer | null, leaderHighWatermark: number, leaderLogStartOffset: number): void {
     if (records !== null) {

@@ -21,7 +21,7 @@ export type ReplicaDirectoriesOptions = LogDirectoryMoverOptions & {
   readonly onDirectoryFailed: (directory: LogDirectory, error: DiskError) => void;
 };
 
-/** One partition's entry in a DescribeLogDirs response. */
+/** One current or future log in a DescribeLogDirs response. */
 export type DescribedLog = { readonly log: PartitionLog; readonly isFuture: boolean; readonly offsetLag: number };
 
 export class ReplicaDirectories {

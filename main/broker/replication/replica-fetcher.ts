@@ -140,9 +140,9 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Sends a fetch if none is in flight. If partitions were added or removed, also interrupts the current long poll with
-   * a new fetch. A removal must reach the leader promptly, because the leader counts each fetch as progress on every
-   * partition in the session.
+   * Sends a fetch if none is in flight and the fetcher is not backing off. If partitions were added or removed, also
+   * interrupts the current long poll with a new fetch. A removal must reach the leader promptly, because the leader
+   * counts each fetch as progress on every partition in the session.
    */
   fetchIfNeeded(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
@@ -298,8 +298,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Abandons the fetch session, so that the next request is a full fetch. That request carries `closing`, the old
-   * session's id, so that the leader can drop the old session.
+   * Abandons the fetch session, so that the next request is a full fetch. `closing` is the id of the session that this
+   * request asks the leader to drop, or `noSessionId` if the leader no longer has one.
    */
   private restartSession(closing: number): void {
     this.generation++;

@@ -80,7 +80,7 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a']);
   });
 
-  test('a fetch sent before a follower was removed from the ISR does not add that follower back', async () => {
+  test('a follower that was removed from the ISR is not added back because of a fetch sent before the removal', async () => {
     const cluster = await threeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
@@ -105,7 +105,7 @@ describe('replication', () => {
     expect(cluster.controller.partitions.get(cluster.key)?.partitionEpoch).toBe(before + 1);
   });
 
-  test('an earlier fetch does not add a replica to the ISR after its partition has left the fetch session', async () => {
+  test("a follower does not join a partition's ISR after dropping that partition from its fetch session", async () => {
     const cluster = new ReplicaCluster({ seed: 8, nodeCount: 2 });
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
@@ -418,7 +418,7 @@ describe('CoordinatorPartitionAccess', () => {
 });
 
 describe('telemetry', () => {
-  test('notifies the listener only of the first replica change after a report', async () => {
+  test('the watchReports listener is called once for several changes between two reports', async () => {
     const cluster = new ReplicaCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
@@ -457,7 +457,7 @@ describe('telemetry', () => {
     expect([reported(), reported(), reported()]).toEqual([[0], [1], []]);
   });
 
-  test('a leader reports its minimum ISR size, and again after a topic config change', async () => {
+  test('a leader reports its minimum ISR size, and reports it again after a topic config change', async () => {
     const cluster = new ReplicaCluster({ seed: 24 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

@@ -180,8 +180,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   }
 
   /**
-   * Applies a metadata delta, or one chunk of it. `hasMore` is true if more chunks follow. Partitions that this broker
-   * now leads are handled first, because their followers may already be fetching.
+   * Applies a metadata delta, or one chunk of it. `hasMore` is true if more chunks follow. Removals are applied first.
+   * Partitions that this broker now leads come next, because their followers may already be fetching.
    */
   applyChanges(changes: AssignmentChanges, hasMore = false): void {
     if (this.isClosed) return;
@@ -601,7 +601,10 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     return this.reports.take(max);
   }
 
-  /** Calls `listener` when a replica changes and no earlier change is waiting to be reported. */
+  /**
+   * Calls `listener` when a replica changes and no earlier change is waiting to be reported. A removal alone does not
+   * call it.
+   */
   watchReports(listener: () => void): void {
     this.reports.watch(listener);
   }

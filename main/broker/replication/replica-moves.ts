@@ -16,12 +16,15 @@ import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { ReplicationThrottle } from './contract.ts';
 import type { Partition } from './partition.ts';
 
-/** Reports a replica's log directory to the controller, retrying until the controller accepts it. */
+/**
+ * Reports a replica's log directory to the controller, with retries. `onAccepted` is called once the controller has
+ * stored the directory. It is not called if the report becomes obsolete before it is sent.
+ */
 export type DirectoryAssignmentReporter = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;
 };
 
-/** The maximum bytes copied per event-loop iteration. Copying this much takes about 2 ms. */
+/** The bytes that one move copies per event-loop iteration. Copying this much takes about 2 ms. */
 const chunkBytesMax = 1024 * 1024;
 
 type Move = {

@@ -1,4 +1,4 @@
-// Tracks the replicas that changed since the last telemetry report. Marking a change costs a single Set.add.
+// Tracks the replicas that changed or were removed since the last telemetry report.
 
 import type { ReplicaReport } from '../contract.ts';
 import type { Partition } from './partition.ts';
@@ -11,7 +11,10 @@ export class ReplicaChangeTracker {
   private onFirstChange: (() => void) | null = null;
   private readonly removedNames = new Set<string>();
 
-  /** Calls `listener` when a replica changes and no earlier change is waiting to be reported. */
+  /**
+   * Calls `listener` when a replica changes and no earlier change is waiting to be reported. A removal alone does not
+   * call it.
+   */
   watch(listener: () => void): void {
     this.onFirstChange = listener;
   }

@@ -2,7 +2,8 @@
 // counters computes the rates.
 
 /**
- * The traffic counters of one topic. As in Kafka, a produce or fetch request counts once for each of its partitions.
+ * The traffic counters of one topic. As in Kafka, the produce and fetch request counters count each partition of a
+ * request separately.
  */
 export type TopicCounters = {
   bytesIn: number;

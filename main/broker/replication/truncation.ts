@@ -7,8 +7,9 @@
 import type { PartitionLog } from '../log/partition-log.ts';
 
 /**
- * The diverging epoch from a Fetch response: the leader's latest epoch up to the follower's last epoch, and its end
- * offset. Both fields are -1 if the leader has no such epoch.
+ * The diverging epoch from a Fetch response. `epoch` is the leader's largest epoch that does not exceed the follower's
+ * last epoch, and `endOffset` is where that epoch ends on the leader. Both fields are -1 if the leader has no such
+ * epoch.
  */
 export type DivergingEpoch = { readonly epoch: number; readonly endOffset: number };
 

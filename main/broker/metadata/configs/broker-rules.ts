@@ -4,7 +4,7 @@ const bytesPerCleanerMin = 1024 * 1024;
 
 /**
  * Checks the constraints between broker settings. Returns Kafka's error message for the first violation, or null if
- * there is none. `number` looks up the value to check for a setting.
+ * there is none. The `number` callback returns the value of the named setting.
  */
 export function findBrokerSettingsConflict(number: (name: string) => number): string | null {
   const [buffer, cleaners] = [number('log.cleaner.dedupe.buffer.size'), number('log.cleaner.threads')];

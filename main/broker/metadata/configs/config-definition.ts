@@ -12,9 +12,12 @@ export type ConfigDefinition = {
   readonly validValues?: string;
   /** The scope in which the setting can be changed dynamically. Absent if a change requires a restart. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
-  /** The broker setting that provides the default of this topic or group setting. */
+  /**
+   * The broker setting that provides the default of this topic or group setting. Some settings inherit a broker default
+   * without this field; see `brokerFallbackSettingName`.
+   */
   readonly brokerDefaultFrom?: string;
-  /** An internal setting takes effect, but DescribeConfigs lists it only if it is set. */
+  /** True for Kafka's internal settings, which DescribeConfigs lists only if they are set. */
   readonly isInternal?: boolean;
 };
 

@@ -84,10 +84,10 @@ describe('validation', () => {
     expect(topicError(name, value)).toBe(message);
   });
 
-  it('accepts every default', () => {
+  it('every default value of a topic or broker setting is valid', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === undefined || definition.default === null) continue;
-      // This includes the defaults that are empty lists although Kafka documents the setting as a "non-empty list".
+      // An empty list must be accepted as a default, even for a setting that Kafka documents as a "non-empty list".
       expect([definition.name, findConfigValueError(definition, definition.default)]).toEqual([definition.name, null]);
     }
   });
@@ -99,7 +99,7 @@ describe('validation', () => {
 });
 
 describe('a topic without overrides', () => {
-  it('inherits log.retention.hours unless minutes or milliseconds are set', () => {
+  it('retention.ms is inherited from log.retention.hours unless log.retention.minutes is set', () => {
     expect(effectiveTopicConfig(new Map(), layersOf({ 'log.retention.hours': '2' })).get('retention.ms')).toBe(
       '7200000',
     );
@@ -109,7 +109,7 @@ describe('a topic without overrides', () => {
     expect(effectiveTopicConfig(new Map(), layersOf({})).get('retention.ms')).toBe('604800000');
   });
 
-  it('inherits per-broker configs before cluster-wide ones, and both before static ones', () => {
+  it('a per-broker config overrides a cluster-wide config, which overrides a static config', () => {
     const settings = new BrokerSettings({ 'node.id': '1', 'log.segment.bytes': '2000000' });
     expect(topicLogConfig(emptyMetadataImage, settings, 'any').segmentBytes).toBe(2_000_000);
     const clusterWide = [4, '', 'log.segment.bytes', '3000000'] as const;
@@ -120,7 +120,7 @@ describe('a topic without overrides', () => {
 });
 
 describe('a topic with overrides', () => {
-  it("prefers its own configs to the broker's, and internal.segment.bytes to segment.bytes", () => {
+  it('topic configs override broker configs, and internal.segment.bytes overrides segment.bytes', () => {
     const settings = new BrokerSettings({ 'node.id': '1' });
     const image = imageWith([2, 'small', 'segment.bytes', '2000000'], [2, 'small', 'internal.segment.bytes', '8192']);
     expect(topicLogConfig(image, settings, 'small').segmentBytes).toBe(8192);
@@ -135,7 +135,7 @@ describe('a topic with overrides', () => {
 });
 
 describe('DescribeConfigs entries', () => {
-  it('include the same sources and synonyms as in Kafka', () => {
+  it('a topic config entry has the same source and synonyms as in Kafka', () => {
     const layers = {
       ...layersOf({ 'min.insync.replicas': '2' }),
       clusterWide: new Map([['min.insync.replicas', '3']]),
@@ -161,21 +161,21 @@ describe('DescribeConfigs entries', () => {
     expect(described.some((config) => config.name === 'internal.segment.bytes')).toBe(false);
   });
 
-  it('include a configured throttle rate and hide the values of unknown settings', () => {
+  it('a configured throttle rate is listed, and the value of an unknown setting is hidden', () => {
     const name = 'leader.replication.throttled.rate';
     const described = describeBrokerConfigs(layersOf({ [name]: '123', 'nobody.knows': 'x' }));
     expect(described.find((each) => each.name === name)).toMatchObject({ value: '123', isSensitive: false });
     expect(described.find((each) => each.name === 'nobody.knows')).toMatchObject({ value: null, isSensitive: true });
   });
 
-  it('include an internal setting only if it is set', () => {
+  it('an internal setting is listed only if it is set', () => {
     const name = 'unstable.api.versions.enable';
     const isShown = (layers: ReturnType<typeof layersOf>) =>
       describeBrokerConfigs(layers).some((each) => each.name === name);
     expect([isShown(layersOf({})), isShown(layersOf({ [name]: 'true' }))]).toEqual([false, true]);
   });
 
-  it('never include the value of a sensitive setting', () => {
+  it('the value of a sensitive setting is never included', () => {
     const described = describeBrokerConfigs(layersOf({ 'ssl.key.password': 'hunter2' }));
     expect(JSON.stringify(described)).not.toContain('hunter2');
     const secret = described.find((config) => config.name === 'ssl.key.password');

@@ -39,7 +39,7 @@ export type ListenerSetting = {
   /** The listener name in lower case. */
   readonly listener: string;
   /**
-   * The setting's name without the listener prefix, such as `ssl.keystore.type` for
+   * The setting's name without the listener and SASL mechanism prefixes, such as `ssl.keystore.type` for
    * `listener.name.external.ssl.keystore.type`.
    */
   readonly base: string;

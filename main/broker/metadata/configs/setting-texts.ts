@@ -1,6 +1,6 @@
-// Builds the description of a setting from the texts in core/setting-texts. A broker setting that provides the default
-// of a topic or group setting reuses that setting's description. The caller passes in the texts, because they are
-// loaded on demand.
+// Builds the description of a setting from the texts in core/setting-texts. A broker setting without a text of its own
+// is described in terms of the related topic or group setting. The caller passes in the texts, because they are loaded
+// on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';

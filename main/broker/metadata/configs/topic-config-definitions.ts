@@ -1,4 +1,4 @@
-// Every topic setting of Apache Kafka 4.3.1. `brokerDefaultFrom` names the broker setting that provides the default.
+// Every topic setting of Apache Kafka 4.3.1.
 
 import type { ConfigDefinition } from './config-definition.ts';
 

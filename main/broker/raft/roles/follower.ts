@@ -15,8 +15,8 @@ export class Follower {
   isLeaderSilent = false;
   readonly #fetchTimeoutMs: () => number;
   /**
-   * Set once the leader has responded to a fetch. The follower then rejects pre-votes, so that a node with a bad
-   * connection cannot depose a working leader.
+   * Set when the leader responds to this follower, and cleared when the leader resigns. While it is set, the follower
+   * rejects pre-votes, so that a node with a bad connection cannot depose a working leader.
    */
   hasFetchedFromLeader = false;
   /** The snapshot being downloaded, and the number of bytes received so far. */

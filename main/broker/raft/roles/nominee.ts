@@ -39,7 +39,7 @@ export class VoteTally {
 export class Prospective {
   readonly name = 'prospective';
   readonly epoch: number;
-  /** The last known leader. The node follows it again if the pre-vote times out. */
+  /** The last known leader. If the pre-vote times out, the node goes back to following that leader where possible. */
   readonly leader: number | null;
   readonly votedFor: number | null;
   readonly electionDeadlineMs: number;
