@@ -1,9 +1,9 @@
 // Serves the engine's endpoints and push channels, with one session per connected client. This module does no I/O: the
 // caller passes messages in and out.
 //
-// Every input is validated against its endpoint's schema before a handler runs, so handlers can trust their input
-// types. While the session is open, every well-formed request gets exactly one response, either an output or an error.
-// Closing the session ends all of its subscriptions.
+// A session validates every input against its endpoint's schema before it runs the handler. While the session is open,
+// every well-formed request gets exactly one response, either an output or an error. Closing the session ends all of
+// its subscriptions.
 
 import * as v from 'valibot';
 import { channelKey } from './client.ts';
@@ -41,7 +41,8 @@ export type EngineApi = {
 };
 
 /**
- * The interface that the browser and Electron shells serve: the app's own handlers, and access to each of its clusters.
+ * The interface that the web server and the Electron app expose to the page: the app's own handlers, and access to each
+ * of its clusters.
  */
 export type AppApi = {
   readonly handlers: AppHandlers;

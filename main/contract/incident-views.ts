@@ -1,5 +1,5 @@
-// Types for incidents: possible causes and repairs, the state shown to the user on call, and the final report. Every
-// incident offers the same causes and repairs, so the choices do not give away the actual cause. Pure.
+// Types for incidents, which are drills in which the user diagnoses and repairs a hidden fault. Every incident offers
+// the same causes and repairs, so the choices do not give away the actual cause. Pure.
 
 /**
  * The kind of component that a cause or repair applies to. `client` means a producer or consumer that the incident
@@ -86,7 +86,10 @@ export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
 };
 export const causeKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
 
-/** Repairs outside Kafka that the user on call can request. */
+/**
+ * The repairs that the user can request during an incident. They act on machines and processes, not through Kafka's
+ * APIs.
+ */
 export const incidentRepairs = {
   'restart-broker': { say: 'Restart a broker, or start one that is down', sentence: 'Restart {target}', at: 'broker' },
   network: { say: 'Repair the network of a broker', sentence: 'Repair the network of {target}', at: 'broker' },
@@ -123,8 +126,8 @@ export type RepairAttempt = {
 };
 
 /**
- * The diagnoses and repairs that the user on call has made so far. Whether they were right is revealed only when the
- * incident ends.
+ * The diagnoses and repairs that the user has made so far during an incident. Whether they were right is revealed only
+ * when the incident ends.
  */
 export type OnCallView = {
   readonly level: 'first' | 'basic' | 'advanced';
@@ -156,9 +159,7 @@ export type IncidentReport = {
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /**
-   * When the clients were first affected, as they measured it themselves. `wellAtMs` is when they finally recovered.
-   */
+  /** When the clients first measured an effect of the fault. `wellAtMs` is when they finally recovered. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];

@@ -1,4 +1,4 @@
-// Types for a running lab. All metrics are measured by the lab's own clients.
+// Types for the key-skew lab, which shows how unevenly used keys overload partitions and consumers.
 
 export type KeyTrafficShare = { readonly key: string; readonly share: number };
 
@@ -9,10 +9,7 @@ export type KeyDistribution =
    * ids.
    */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
-  /**
-   * Each key in `hot` has its own share of the traffic. The rest is spread evenly over the other keys, whose number is
-   * `keys`.
-   */
+  /** Each key in `hot` gets its given share of the traffic. The rest is spread evenly over `keys` other keys. */
   | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyTrafficShare[] }
   /** User-defined keys with arbitrary weights. */
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
@@ -97,8 +94,8 @@ export type KeyLabChange = {
   readonly layout: KeyLabLayout;
   readonly lag: number;
   /**
-   * How long after this change the lag fell to one second's worth of records. Null if the lag was already that low, or
-   * has not fallen that far while this change was in effect.
+   * The time from this change until the lag fell to one second's worth of records. Null if the lag was already that
+   * low, or did not fall that far under this layout.
    */
   readonly drainedMs: number | null;
 };

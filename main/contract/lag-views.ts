@@ -29,8 +29,8 @@ export type GroupLagTimes = {
   /** True if `timeBehindMs` is unknown for some partition, which makes the group's value a lower bound. */
   readonly isPartial: boolean;
   /**
-   * The shortest known time until a partition's oldest unread record expires. It is `never` if that applies to every
-   * partition, and otherwise null if no time is known.
+   * The shortest known `expiresInMs` among the group's partitions. It is `never` only if every partition has that
+   * value. Null means unknown.
    */
   readonly expiresInMs: number | 'never' | null;
   readonly partitions: readonly PartitionLagTimes[];

@@ -31,8 +31,8 @@ export class LatestPerKeyScan {
   }
 
   /**
-   * The latest values of the fully scanned partitions, in log order. Unfinished partitions are left out, because their
-   * values may still be superseded.
+   * The latest values of the fully scanned partitions, sorted by partition and offset. Unfinished partitions are left
+   * out, because their values may still be superseded.
    */
   get messages(): MessageView[] {
     return [...this.#values.values()]
@@ -40,7 +40,7 @@ export class LatestPerKeyScan {
       .sort((a, b) => a.partition - b.partition || a.offset - b.offset);
   }
 
-  /** Returns whether the step made progress. */
+  /** Merges one `messages.latest` response into the result, and returns whether the scan made progress. */
   apply(step: MessageOutputs['messages.latest']): boolean {
     const unfinishedCount = this.unfinished.length;
     const hasMoved = step.positions.some(({ partition, offset }) => offset !== this.#offsets.get(partition));

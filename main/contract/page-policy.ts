@@ -1,4 +1,4 @@
-// The page's content security policy. It is embedded in built pages, and the shells also send it as a header. Pure.
+// The page's content security policy. It is embedded in built pages, and also sent as a response header. Pure.
 
 /**
  * Builds the page's content security policy. `connect` lists the origins that the page may connect to in addition to
@@ -18,5 +18,5 @@ export function buildContentSecurityPolicy(connect: readonly string[]): string {
   ].join('; ');
 }
 
-/** Origins of the page's WebSocket in the browser shell. */
+/** The origins of the page's WebSocket when Highwater runs in a browser. */
 export const localWebSocketOrigins = ['ws://127.0.0.1:*', 'ws://localhost:*'];

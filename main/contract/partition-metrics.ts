@@ -16,7 +16,7 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
   ];
 }
 
-/** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
+/** Returns a copy of the view with updated offsets, sizes and rates. The leader and ISR are unchanged. */
 export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => metrics[index] ?? null;
   // Drill runs saved by earlier Highwater versions can show a follower ahead of its leader, so cap the follower offsets
@@ -35,7 +35,7 @@ export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartit
 }
 
 /**
- * Caps the offsets of in-sync followers at the leader's. A follower can only appear to be ahead, when its report is
+ * Caps the offsets of in-sync followers at the leader's. Such a follower can seem to be ahead because its report is
  * newer than the leader's. Replicas outside the ISR are not capped, because a diverged log can really be longer.
  */
 export function capInSyncFollowerOffsets(view: PartitionView): PartitionView {

@@ -91,7 +91,8 @@ export type ProbeMomentResult = {
   /** Why the trial is undecided, or an observation that does not violate the guarantee. */
   readonly note?: string;
   /**
-   * How often the fault was injected, and how many of those attempts violated the guarantee. Absent in older reports.
+   * The number of attempts in this trial, and how many of them violated the guarantee or stalled repeatedly. Absent in
+   * older reports.
    */
   readonly attempts?: number;
   readonly failedAttempts?: number;
@@ -102,7 +103,7 @@ export type ProbeMomentResult = {
   readonly twice: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
-  /** True if the program stopped processing records and continued only after it was restarted. */
+  /** True if the program stopped processing records in at least two attempts. */
   readonly stoodStill: boolean;
   /** Number of times that the program exited on its own. */
   readonly ended: number;
@@ -116,7 +117,7 @@ export type ProbeMomentResult = {
   readonly cause: string | null;
 };
 
-/** An explanation of why the program violates its guarantee, and how to fix it. */
+/** An explanation of why the program fails the probe, and how to fix it. */
 export type ProbeFinding = {
   readonly cause: string;
   readonly title: string;

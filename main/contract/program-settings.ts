@@ -1,4 +1,4 @@
-// Options for running a user's program under a probe. The page, the command line and drill files share them.
+// Schemas and types for some of the options with which a probe runs a user's program.
 
 import * as v from 'valibot';
 

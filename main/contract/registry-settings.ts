@@ -29,7 +29,8 @@ export type RegistrySettings = {
 };
 
 /**
- * Splits and normalizes registry URLs for comparison. Paths are kept, because they may identify different registries.
+ * Splits a comma-separated list of registry URLs, and removes surrounding spaces and trailing slashes. Paths are kept,
+ * because they may identify different registries.
  */
 export function splitRegistryUrls(url: string): readonly string[] {
   return url

@@ -27,7 +27,7 @@ export type RehearsalDifference = {
 export type RehearsalResult = {
   /** The brokers and racks that the outage takes down, such as `broker:2` or `rack:a`. */
   readonly without: readonly string[];
-  /** The outcome predicted for the source cluster, limited to the partitions and groups that the clone has. */
+  /** The outcome predicted for the source cluster, limited to the partitions and groups that the rehearsal tests. */
   readonly predicted: OutageOutcome;
   /** The outcome measured with requests to the clone. Null if the run ended before the measurement. */
   readonly observed: OutageOutcome | null;
@@ -45,7 +45,9 @@ export type RehearsalResult = {
   readonly isIncomplete?: true;
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };
-  /** The fixes that the clone was built with. Empty for a rehearsal of the cluster as it is. */
+  /**
+   * Descriptions of the suggested fixes that were applied to the clone. Empty for a rehearsal of the cluster as it is.
+   */
   readonly appliedFixes: readonly string[];
   /** The suggested fixes that can be applied to the clone when this outage is rehearsed again. */
   readonly availableFixes: readonly string[];

@@ -55,7 +55,7 @@ export type RequestView = {
   /**
    * The less obvious states are:
    * - none: the client expects no response
-   * - lost: the connection closed or the broker died before responding
+   * - lost: the connection closed, or the broker died, before the response was sent
    * - refused: the broker closed the connection without handling the request
    */
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
@@ -91,8 +91,8 @@ export type RequestsPush = {
 };
 
 /**
- * The captured bytes of a frame. `gaps` lists the ranges that were not captured, as a flat list of start and length
- * pairs.
+ * The captured bytes of a Kafka request or response. `gaps` lists the ranges that were not captured, as a flat list of
+ * start and length pairs.
  */
 export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 

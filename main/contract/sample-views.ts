@@ -1,4 +1,4 @@
-// Samples of the cluster, one per second, for the charts.
+// Samples of a cluster's broker and group metrics, for the charts.
 
 export type BrokerSample = {
   /** Null if the broker is external and did not respond. */
@@ -11,7 +11,7 @@ export type BrokerSample = {
 };
 
 export type GroupSample = {
-  /** Null if the lag of a partition is unknown. */
+  /** The group's `totalLag`. See GroupView. */
   readonly lag: number | null;
   /**
    * Growth rate of the committed offsets, or of a share group's start offsets. Null if the group has no offsets or
@@ -23,13 +23,19 @@ export type GroupSample = {
    * samples.
    */
   readonly producedPerSecond: number | null;
-  /** Time until the lag reaches zero at the current rates. Null if the lag is not shrinking or a rate is unknown. */
+  /**
+   * The estimated time until the group catches up at the current rates, or 0 if it already has. Null if the lag is not
+   * shrinking, or if the lag or a rate is unknown.
+   */
   readonly timeToDrainMs: number | null;
-  /** Keyed by `topic-partition`. */
+  /** The lag of a limited number of the group's partitions, keyed by `topic-partition`. */
   readonly partitionLags: Readonly<Record<string, number | null>>;
 };
 
-/** The broker and group metrics at one point in time. One is pushed per second while there is a subscriber. */
+/**
+ * The broker and group metrics at one point in time. A local cluster is sampled once per second, and an external
+ * cluster after each poll.
+ */
 export type ClusterSample = {
   readonly wallMs: number;
   readonly brokers: Readonly<Record<string, BrokerSample>>;

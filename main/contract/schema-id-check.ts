@@ -16,7 +16,7 @@ import type { PackedRecord } from '../serde/records/packed-records.ts';
 import type { Bridge } from './contract.ts';
 import type { SchemaForReading } from './endpoints/schemas.ts';
 
-/** The maximum number of cached schema lookups. */
+/** The maximum number of cached schema lookups. Further lookups are not cached. */
 const cachedLookupsMax = 1000;
 
 /** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
@@ -43,8 +43,9 @@ export class SchemaIdCheck {
   }
 
   /**
-   * Returns the reason why a key or value cannot be written unchanged, or null if it can. `decoded` is the JSON that
-   * the export file recorded for these bytes, if any. This registry must decode them to the same JSON.
+   * Returns the reason why a key or value cannot be written unchanged, or null if no problem is found. `decoded` is the
+   * JSON that the export file recorded for these bytes, if any. It is compared with the result of decoding them with
+   * this registry.
    */
   async problemOf(record: PackedRecord, part: RecordPart, decoded: string | null): Promise<string | null> {
     const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];

@@ -2,8 +2,8 @@
 // functions.
 //
 // A schema id is valid only in its own registry. In the target registry, the same id can refer to a schema that
-// silently decodes the bytes as different data. Each id is therefore replaced with the id that the same schema has in
-// the target registry.
+// silently decodes the bytes as different data. If the target has a registry, an id is therefore replaced with the id
+// that the same schema has there.
 
 import { errorMessage } from '../core/error-message.ts';
 import { confluentFramingBytes } from '../serde/decoders/decoders.ts';

@@ -44,8 +44,8 @@ export type BrokerView = {
   readonly logDir: string | null;
   readonly rack: string | null;
   /**
-   * True for a local broker that was not one of the initial quorum voters, for example because it was added later. Only
-   * such a broker can be removed.
+   * True for a local broker that was not one of the initial quorum voters, for example because it was added later. The
+   * initial voters cannot be removed.
    */
   readonly isAdded?: boolean;
   /**
@@ -196,15 +196,11 @@ export type GroupView = {
    */
   readonly totalLag: number | null;
   /**
-   * The number of non-empty partitions in the group's topics that have no committed offset. It is set only for a group
-   * without members, and is absent instead of 0. As in Kafka's tools, `partitions` and `totalLag` leave these
-   * partitions out.
+   * The number of non-empty partitions in the group's topics that have no committed offset. As in Kafka's tools,
+   * `partitions` and `totalLag` leave these partitions out. Absent if there are none, or if the group has members.
    */
   readonly uncommittedPartitions?: number;
-  /**
-   * Null or absent if the status is unknown: the lag is incomplete, too few commits have been observed, or the group's
-   * coordinator is unavailable.
-   */
+  /** Null or absent if the status is unknown, for example because too few commits have been observed. */
   readonly status?: GroupStatus | null;
   /** True if the user is notified when the group stalls or stops. */
   readonly isWatched?: boolean;
@@ -229,7 +225,7 @@ export type WorkloadView = {
   readonly lastError: string | null;
 };
 
-/** The secured listener (SASL, TLS or both) that is offered in addition to the plaintext listener. */
+/** The listener with SASL, TLS or both. It usually exists in addition to the plaintext listener. */
 export type SecuredListenerView = {
   readonly bootstrap: string;
   readonly protocol: 'SASL_PLAINTEXT' | 'SSL' | 'SASL_SSL';
@@ -256,7 +252,9 @@ export type ExternalClusterStatus = {
   readonly environment: Environment;
   /** If true, Highwater rejects every request that would change the cluster. */
   readonly isReadOnly: boolean;
-  /** The current polling interval. It is longer for large clusters and while no page is watching. */
+  /**
+   * The current polling interval. It is longer for large clusters, and while no page is subscribed to the cluster view.
+   */
   readonly everyMs: number;
   /** When the last poll finished. */
   readonly lookedWallMs: number;
@@ -322,8 +320,8 @@ export type BrokerChangeProgress = {
 };
 
 /**
- * A numbered change to the cluster view. Each list holds complete elements that replace those with the same key, and
- * the `removed…` lists hold the keys to delete.
+ * A numbered change to the cluster view. An element of `brokers`, `topics`, `partitions` or `groups` is complete, and
+ * replaces any element with the same key. The `removed…` lists hold the keys to delete.
  *
  * A delta is valid only on top of the view with the preceding number. A client that sees a gap in `number` must fetch a
  * new snapshot, or its view would silently stay wrong.

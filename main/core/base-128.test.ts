@@ -11,7 +11,7 @@ test.each([
   [(1n << 63n) - 1n, 'ffffffffffffffff7f'],
   [-1n, 'ffffffffffffffffff01'],
   [-(1n << 63n), '80808080808080808001'],
-])('round-trips %d', (value, hex) => {
+])('round-trips the varint %d', (value, hex) => {
   const bytes = encodeVarint(value);
   expect(Buffer.from(bytes).toString('hex')).toBe(hex);
   let at = 0;

@@ -20,7 +20,7 @@ export function encodeVarint(value: bigint): readonly number[] {
 
 const bytesMax = 10;
 
-/** Reads a varint from the bytes that `next` returns. Returns null if it is longer than ten bytes. */
+/** Reads an unsigned varint from the bytes that `next` returns. Returns null if it is longer than ten bytes. */
 export function readVarint64(next: () => number): bigint | null {
   let low = 0;
   let high = 0;

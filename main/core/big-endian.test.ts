@@ -18,14 +18,14 @@ test.each([
   ['readInt16BE', int16At],
   ['readInt32BE', int32At],
   ['readUInt32BE', uint32At],
-] as const)('matches Buffer.%s, including out-of-range positions', (method, read) => {
+] as const)('reads like Buffer.%s, including at out-of-range positions', (method, read) => {
   for (const at of positions) expect(outcome(() => read(bytes, at))).toBe(outcome(() => bytes[method](at)));
 });
 
 test.each([
   ['writeInt16BE', putInt16],
   ['writeInt32BE', putInt32],
-] as const)('matches Buffer.%s, including its errors', (method, put) => {
+] as const)('writes like Buffer.%s, and throws the same errors', (method, put) => {
   for (const at of positions) {
     for (const value of [0, -0, -1, 0x01020304, 1.5, Number.NaN, Infinity, ...edges]) {
       const [ours, nodes] = [Buffer.from(bytes), Buffer.from(bytes)];

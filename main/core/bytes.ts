@@ -1,4 +1,4 @@
-// Encodes and decodes Base64 and UTF-8, and encodes hex. Fast enough for records of many megabytes. Pure.
+// Conversions between bytes and text: Base64, UTF-8, hex and UUIDs. Fast enough for records of many megabytes. Pure.
 
 /** The number of arguments per String.fromCharCode call. Passing too many would overflow the stack. */
 const charactersPerCall = 8192;
@@ -66,8 +66,8 @@ const controls = /[\u0000-\u0008\u000e-\u001f]/g;
 
 /**
  * Returns the bytes as text if they are readable UTF-8, and null otherwise. In a text of more than 16 characters, up to
- * a quarter may be control characters, because FIX messages and colored logs contain them. A zero byte always makes the
- * value binary.
+ * a quarter may be control characters, because FIX protocol messages and logs with ANSI colors contain them. A zero
+ * byte always makes the value binary.
  */
 export function decodeIfReadableText(bytes: Uint8Array, isCut = false): string | null {
   const text = decodeUtf8(bytes, isCut);

@@ -1,8 +1,8 @@
 // Finds the known name that is closest to a misspelled one. Pure.
 
 /**
- * Returns the name with the smallest edit distance, or null if that distance exceeds about a third of the input's
- * length.
+ * Returns the name with the smallest edit distance, ignoring letter case. Returns null if that distance exceeds about a
+ * third of the input's length.
  */
 export function findClosestName(written: string, names: readonly string[]): string | null {
   let best: string | null = null;

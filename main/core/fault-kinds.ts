@@ -72,7 +72,7 @@ type FaultKindRow<F extends Fault> = {
   step(amounts: FaultParameters<F>, words: StepPhrases): string;
 } & (F extends { direction: FaultDirection }
   ? {
-      /** A short label for a cell of the network matrix. */
+      /** A short label for the table of network faults between brokers. */
       cell(amounts: FaultParameters<F>): string;
     }
   : unknown);

@@ -4,7 +4,7 @@ import { faultKinds, faultKindDefinition } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';
 import type { LinkFaultParameters } from './link-conditions.ts';
 
-/** Describes an active fault. For a `hold` fault, this includes the message that it has caught. */
+/** Describes an active fault, including the message that it holds or the number of requests that it has failed. */
 export function describeActiveFault({ fault, held, failedRequests }: ActiveFault): string {
   if (failedRequests !== undefined) return `${describeFault(fault)} (${failedRequests} so far)`;
   return fault.kind === 'hold' && held !== undefined
@@ -16,7 +16,7 @@ export function describeFault(fault: Fault): string {
   return `${describeFaultTarget(fault)} ${faultKindDefinition(fault.kind).state(fault)}`;
 }
 
-/** A short label for a cell of the network matrix. */
+/** Returns a short label for the table of network faults between brokers. */
 export function networkMatrixLabel(fault: LinkFaultParameters): string {
   const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkFaultParameters): string };
   return cell(fault);

@@ -9,15 +9,18 @@ describe('IP addresses', () => {
     ['fe80::1%eth0', 'fe80:0:0:0:0:0:0:1'],
     ['2001:DB8::a:0', '2001:db8:0:0:0:0:a:0'],
     ['1:2:3:4:5:6:7:8', '1:2:3:4:5:6:7:8'],
-  ])('formats %s as %s like Java, and round-trips its bytes', (address, printed) => {
+  ])('formats the address %s as %s, like Java, and round-trips the address through bytes', (address, printed) => {
     expect(formatAddressLikeJava(address)).toBe(printed);
     expect(addressFromBytes(addressToBytes(address))).toBe(printed);
   });
 
-  it.each(['node-1', '1:2:3', '1::2::3', '1.2.3.999', ''])('leaves the invalid address %j unchanged', (text) => {
-    expect(formatAddressLikeJava(text)).toBe(text);
-    expect(addressFromBytes(addressToBytes(text))).toBe('0:0:0:0:0:0:0:1');
-  });
+  it.each(['node-1', '1:2:3', '1::2::3', '1.2.3.999', ''])(
+    'does not reformat the invalid address %j, and encodes it as the IPv6 loopback',
+    (text) => {
+      expect(formatAddressLikeJava(text)).toBe(text);
+      expect(addressFromBytes(addressToBytes(text))).toBe('0:0:0:0:0:0:0:1');
+    },
+  );
 
   it('returns null for bytes of an invalid length', () => {
     expect(addressFromBytes(Buffer.alloc(5))).toBeNull();

@@ -1,5 +1,5 @@
-// The event types of the journal, which records every significant state change of a cluster together with its cause.
-// The timeline, drills, the simulation trace and the tests all read these events.
+// The event types of the journal, which records a cluster's significant state changes and their causes. The timeline,
+// drills, the simulation trace and the tests all read these events.
 
 import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 
@@ -84,7 +84,7 @@ export type JournalEntry =
       readonly inSyncReplicas: readonly number[];
       readonly leaderEpoch: number;
     }
-  // Events of one broker's replicas.
+  // Events of one broker, mostly about its replicas and logs.
   | {
       readonly kind: 'replica.leading';
       readonly topic: string;
@@ -151,8 +151,8 @@ export type JournalEntry =
       readonly clientId: string;
       readonly protocol: 'classic' | 'consumer' | 'share' | 'streams';
       /**
-       * The previous member id of a static member that has rejoined, and null for other members. The new member id
-       * inherits its partitions.
+       * For a static member that has rejoined, its previous member id, whose partitions it inherits. Null for other
+       * members.
        */
       readonly replaces: string | null;
     }
@@ -205,8 +205,8 @@ export type JournalEntry =
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * The number of commits by this transactional id that were not journaled since its previous event. Frequent
-       * commits are only counted.
+       * The number of commits by this transactional id since its previous event. When commits are frequent, most are
+       * only counted here and get no event of their own.
        */
       readonly untold: number;
     }

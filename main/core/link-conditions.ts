@@ -69,7 +69,7 @@ export function faultPeerIncludes(peer: FaultPeer, other: LinkEnd): boolean {
 /** A link fault's kind and parameters, without its broker, peer and direction. */
 export type LinkFaultParameters = { [K in LinkKind]: Omit<FaultOf<K>, keyof FaultTarget> }[LinkKind];
 
-/** Returns the faults that would produce this link condition. */
+/** Returns a list of faults whose combined effect is this link condition. */
 export function linkConditionToFaults(link: LinkCondition): readonly LinkFaultParameters[] {
   return linkKinds.flatMap((kind) =>
     effects[kind].read(link).map((amounts) => ({ kind, ...amounts }) as unknown as LinkFaultParameters),

@@ -13,7 +13,7 @@ function loggers() {
   return { all, say };
 }
 
-it('a logger filters by its own level, or else by the level of its nearest ancestor', () => {
+it('a logger uses its own level, or else the level of its nearest ancestor', () => {
   const { all, say } = loggers();
   expect(say('kafka.log.A', 'INFO')).toEqual(['said']);
   expect(say('kafka.log.A', 'DEBUG')).toEqual([]);

@@ -1,5 +1,5 @@
-// Named broker loggers with adjustable levels (KIP-412). A logger without its own level inherits that of its nearest
-// ancestor in the dotted name, and finally that of `root`.
+// Named broker loggers with adjustable levels (KIP-412). Dotted names form a hierarchy under `root`. A logger without
+// its own level inherits the level of its nearest ancestor.
 
 /** Ordered from most to least severe. */
 export const logLevels = ['FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'] as const;

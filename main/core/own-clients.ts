@@ -1,5 +1,5 @@
-// Matches the client ids of Highwater's screens and supervisor. The demo workload, labs and drills count as ordinary
-// clients.
+// Matches the client ids that Highwater's screens and supervisor use on a local cluster. The demo workload, labs and
+// drills count as ordinary clients.
 
 const ownClients = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 

@@ -56,7 +56,8 @@ function moveOne(
 }
 
 /**
- * Changes each partition's replication factor. New replicas go to the least loaded brokers, preferably in unused racks.
+ * Plans a change of the replication factor, and returns the partitions that change. New replicas go to the least loaded
+ * brokers, preferably in unused racks. With too few brokers, a partition gets fewer than `factor` replicas.
  */
 export function planReplicationFactorChange(
   partitions: readonly PartitionPlacement[],

@@ -1,4 +1,4 @@
-// Plans the fewest replica moves that give each broker an even share when a broker is added or removed. Pure.
+// Plans the replica moves for adding or removing a broker, aiming for an even share on every broker. Pure.
 
 import { groupBy } from './group-by.ts';
 
@@ -89,9 +89,8 @@ export function planBrokerRemoval(
 }
 
 /**
- * Makes another of the partition's replicas the preferred leader if that evens out the brokers' leader counts. This
- * only reorders the list, so no data is copied. Does nothing unless `replicaIndex`, the position of the replica that
- * just moved, is 0.
+ * Reorders a partition's replicas if another preferred leader would even out the brokers' leader counts. No data is
+ * copied. `replicaIndex` is the position of the replica that has just moved, and only position 0 can cause a change.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],
@@ -167,7 +166,10 @@ function chooseDonor(
   return best;
 }
 
-/** A move must not reduce the number of racks that the partition spans. */
+/**
+ * Whether a replica can move from one broker to another. The target must not host the partition yet, and the move must
+ * not reduce the number of racks that the partition spans.
+ */
 export function canMoveReplica(
   replicas: readonly number[],
   from: BrokerWithRack,
@@ -179,7 +181,10 @@ export function canMoveReplica(
   return isRackUnusedByReplicas(to, staying, brokers) || !isRackUnusedByReplicas(from, staying, brokers);
 }
 
-/** Returns the least loaded broker that is not among `replicas`, preferably in a rack that they do not use. */
+/**
+ * Chooses the broker for a new replica from those that are not among `replicas`. An unused rack takes precedence over a
+ * low load.
+ */
 export function chooseBrokerForReplica(
   replicas: readonly number[],
   replicaIndex: number,

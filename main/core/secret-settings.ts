@@ -23,8 +23,8 @@ export function omitSecretSettings(configs: Configs): Record<string, string> {
 }
 
 /**
- * Replaces each `[hidden]` placeholder with the real value from `known`. For a config that is missing from `known`, the
- * `unknown` callback supplies the value.
+ * Replaces the `[hidden]` placeholder of each secret setting with the real value from `known`. If `known` lacks the
+ * setting, the `unknown` callback supplies the value.
  */
 export function restoreHiddenSecrets(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
   const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);

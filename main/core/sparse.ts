@@ -1,6 +1,6 @@
 // Helpers for sets and maps that are almost always empty. An empty Set or Map takes 200 bytes, and a broker may have
-// several for each of ten thousand partitions, so all empty collections share a single instance. Modify such a
-// collection only through these functions, and always store the returned value.
+// several for each of ten thousand partitions. These helpers therefore share one empty set and one empty map. Modify
+// such a collection only through these functions, and always store the returned value.
 
 const noMembers: ReadonlySet<never> = new Set<never>();
 const noEntries: ReadonlyMap<never, never> = new Map<never, never>();

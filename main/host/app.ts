@@ -1,5 +1,5 @@
-// Creates the app from the cluster that it was started with and the user's other workspaces. The browser and Electron
-// shells both use it.
+// Creates the app from its initial cluster and the user's other workspaces. The web server and the Electron app both
+// use it.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalSettings } from '../contract/workspace-views.ts';

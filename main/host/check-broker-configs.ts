@@ -13,10 +13,7 @@ export type ConfigProblem = {
   readonly severity: 'error' | 'warning';
 };
 
-/**
- * Broker configs that Highwater derives from a workspace's other settings, each with the reason why it cannot be set
- * directly.
- */
+/** Broker configs that Highwater sets itself, each with the reason why the user cannot set it. */
 const derivedConfigs: Readonly<Record<string, string>> = {
   ...managedSettings,
   'broker.id': 'brokers are numbered from 1',

@@ -1,5 +1,5 @@
-// The endpoint handlers behind the screens of a local cluster. Most of them share one client. Message reads have their
-// own, because long-polling fetches would block other requests.
+// The endpoint handlers behind the screens of a local cluster. Most of them share one Kafka client. Reading messages
+// uses a separate one, because long-polling fetches would block other requests.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { GroupAlert } from '../contract/lag-views.ts';

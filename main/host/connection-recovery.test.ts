@@ -149,7 +149,7 @@ test('a token endpoint outage during re-authentication is reported as a failed l
   await client.metadata(10_000);
 });
 
-test('a health check’s login fails at once while the same broker is in login backoff', async () => {
+test('a login with failsFast is rejected at once during the broker’s login backoff', async () => {
   const { clock } = createClients();
   const gate = new LoginGate(clock);
   gate.noteFailure('a:1', new LoginError('transient', 'no token'));
@@ -188,7 +188,7 @@ test.each([
   }
 });
 
-test('renews a token that expired while the machine slept, and replaces one that the broker rejects', async () => {
+test('renews a token that expired while the machine slept, and replaces a token that the broker rejects', async () => {
   const { clock, clientsOf } = createClients();
   const { token } = await startTokenEndpoint();
   const presented: string[] = [];

@@ -53,8 +53,8 @@ export type StartClusterOptions = {
   /** Adds a secured listener with TLS. `clientAuth` controls whether clients must present certificates. */
   readonly tls?: { readonly clientAuth?: ClientAuth };
   /**
-   * Also secures the traffic between brokers and controllers, with the same `users` and `tls` settings. Requires at
-   * least one of them.
+   * Also secures the traffic between brokers and controllers, with the same `users` and `tls` settings. Requires
+   * `users`, `tls` or both.
    */
   readonly secureInternal?: boolean;
   /**
@@ -73,7 +73,7 @@ export type StartClusterOptions = {
 export type RunningCluster = {
   /** Bootstrap servers for any Kafka client, as `host:port,host:port,…`. */
   readonly bootstrap: string;
-  /** Bootstrap servers of the secured listener. Null without `users` or `tls`. */
+  /** Bootstrap servers of the listener with SASL, TLS or both. Null if the cluster has no such listener. */
   readonly securedBootstrap: string | null;
   /** Bootstrap servers for containers and other machines. Null without `advertise`. */
   readonly externalBootstrap: string | null;
@@ -122,7 +122,10 @@ export type RunningCluster = {
   dropMessage(faultId: string): Promise<void>;
   /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;
-  /** Simulates a power loss, which ends the broker and discards its unsynced writes. */
+  /**
+   * Simulates a power loss, which kills the broker and discards its unsynced writes. With `torn`, only a random part of
+   * them is lost.
+   */
   powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
   /**
    * Runs a library drill or a drill file on this cluster, and resolves with the drill's verdict and evidence. The

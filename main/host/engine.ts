@@ -1,5 +1,5 @@
-// Runs the parts of a local cluster that live outside the broker processes: the supervisor, the demo workload and the
-// page's endpoints. The CLI, the browser and Electron shells and the embedded API all start this engine.
+// Runs the parts of a local cluster that live outside the broker processes, such as the supervisor, the demo workload
+// and the page's endpoints. The CLI, the app and the embedded API all start this engine.
 
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -56,7 +56,7 @@ import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
   readonly firstTopics?: StartupTopics;
-  /** A project file's topics, schemas, seeds and ACLs, which are applied before the start completes. */
+  /** A project file to apply before the start completes. Rate-limited seeding continues in the background. */
   readonly project?: ProjectStartOptions;
 };
 
@@ -248,7 +248,10 @@ export class Engine implements HostedCluster {
     return { world: engine.drillEnvironment(''), close: () => engine.stop() };
   }
 
-  /** Starts all brokers, and resolves when every broker lists all brokers in its metadata. */
+  /**
+   * Starts the brokers and the schema registry, if there is one, and then applies the project and creates the initial
+   * topics.
+   */
   async start(): Promise<{ readyMs: number }> {
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
@@ -477,7 +480,7 @@ export class Engine implements HostedCluster {
 
   /**
    * Reverts the cordoned log directories of an interrupted broker removal, and the quotas of an interrupted drill. If
-   * that fails, it is retried at the next start.
+   * that fails, it is retried when the cluster or one of its brokers next starts.
    */
   async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);

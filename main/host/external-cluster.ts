@@ -49,16 +49,13 @@ export type ExternalClusterOptions = {
    * history of a running app.
    */
   readonly keepsLagHistory?: boolean;
-  /**
-   * If false, the initial poll of the cluster is skipped. The view then stays empty until `look()` is called or a
-   * request changes the cluster.
-   */
+  /** If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `look()` to fill it. */
   readonly needsView?: boolean | undefined;
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;
   /**
    * The services needed to rehearse outages on a clone. Only the app provides them. Without them, the `rehearsal.*`
-   * endpoints are not served.
+   * endpoints reject every request.
    */
   readonly rehearsals?: RehearsalServices;
 };
@@ -115,8 +112,8 @@ export class ExternalCluster implements HostedCluster {
       });
     this.#client = clientOf('highwater');
     this.#readingClient = clientOf('highwater-messages');
-    // The health check client attempts a login only once. Retrying would exceed the health check's timeout, and a live
-    // broker would be reported as unreachable.
+    // The client that checks whether brokers are alive attempts a login only once. Retrying would exceed its timeout,
+    // and a live broker would be reported as unreachable.
     this.#healthCheckClient = clientOf('highwater-pulse', { loginAttempts: 1 });
     this.#controllerClient = clientOf('highwater-controller');
     this.#watcher = new ClusterWatcher({
@@ -173,7 +170,7 @@ export class ExternalCluster implements HostedCluster {
     this.#handlers = guardHandlers({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watcher.pollNow());
   }
 
-  /** Connects and runs the first poll. Throws ClusterError on failure. */
+  /** Connects and, unless `needsView` is false, runs the first poll. Throws ClusterError on failure. */
   static async open(options: ExternalClusterOptions): Promise<ExternalCluster> {
     const cluster = new ExternalCluster(options, options.schemas ?? (await schemasOf(options)));
     const { clock } = options.runtime;
@@ -192,7 +189,10 @@ export class ExternalCluster implements HostedCluster {
     return Promise.resolve({ readyMs: this.#readyMs });
   }
 
-  /** Refreshes the view. Returns false if no broker responds or the cluster id has changed. */
+  /**
+   * Refreshes the view. Returns false if that fails, for example because no broker responds or the cluster id has
+   * changed.
+   */
   async look(): Promise<boolean> {
     await this.#watcher.pollNow(refreshTimeoutMs);
     return this.#watcher.view.facts.problem === null;
@@ -342,7 +342,7 @@ function explainUnreachable(error: unknown): unknown {
   );
 }
 
-/** Matches the endpoints that can change the topics, partitions or groups in the cluster view. */
+/** Matches the endpoints for topics, partitions and groups. The view is refreshed after one of them makes a change. */
 const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
 
 /**

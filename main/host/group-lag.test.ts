@@ -54,7 +54,7 @@ async function startCluster(...counts: number[]) {
     const response = await cluster.ask(1, offsetCommitApi, { groupId, topics: [{ ...topic, partitions }] });
     expect(response.topics[0]?.partitions[0]?.errorCode).toBe(ErrorCode.NONE);
   };
-  /** Joins the group, and returns a function that keeps the member alive for some time. */
+  /** Joins the group, and returns a function that sends the member's heartbeats for the given time. */
   const join = async (groupId: string) => {
     const member = { groupId, memberId: 'member' };
     const first = {
@@ -165,7 +165,7 @@ test('a share group’s lag is reported both in records and in time', async () =
   expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 3 } }]);
 });
 
-test('a group stays watched across a restart, and raises one alert when it stalls', async () => {
+test('a group stays watched across a restart, and a stall raises exactly one alert', async () => {
   const { commit, join, connect } = await startCluster(10);
   await commit('billing', 4);
   const first = await connect();

@@ -1,4 +1,4 @@
-// Runs a probe on a cluster that is removed afterwards. For the command line and the embedded API.
+// Runs a probe on a temporary or an existing cluster. For the command line and the embedded API.
 
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
@@ -15,8 +15,8 @@ const partitionsDefault = 2;
 
 /**
  * Validates the probe's project and schema files, and returns the partition count for its topics. Without a `given`
- * count, it uses the default, or the project file's count if that is lower, because partitions cannot be removed later.
- * Throws ClusterError or ProjectFileError.
+ * count, returns the default, capped at the project file's counts because partitions cannot be removed later. Throws
+ * ClusterError or ProjectFileError.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);

@@ -23,7 +23,10 @@ export const brokerInputs = {
     logger: v.pipe(v.string(), v.minLength(1)),
     level: v.nullable(v.picklist(logLevels)),
   }),
-  /** Reads the broker's log file from byte position `from`, or its last part if `from` is null. */
+  /**
+   * Reads a limited part of the broker's log file, starting at byte position `from`. If `from` is null, reads the end
+   * of the file.
+   */
   'broker.logTail': v.object({ brokerId, from: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))) }),
 } as const;
 

@@ -33,8 +33,8 @@ export const clusterInputs = {
     waitsForMoves,
   }),
   /**
-   * Moves a broker's replicas away, and then deletes the broker and its files. Quorum voters, including all the initial
-   * ones, cannot be removed.
+   * Moves a broker's replicas away, and then deletes the broker and its files. A broker cannot be removed if it is a
+   * quorum voter, or was one when the cluster was created.
    */
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */

@@ -1,5 +1,5 @@
-// Endpoints that read records for a copy to another cluster. Records are masked here, in the source's engine, and the
-// caller writes them to the target with `messages.import`.
+// Endpoints that read records for a copy to another cluster. Sensitive fields can be masked as the records are read.
+// The caller writes the records to the target with `messages.import`.
 
 import * as v from 'valibot';
 import { maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';

@@ -1,4 +1,5 @@
-// Endpoints of the Drills screen: the drill library, the current run (one at a time), saved runs and reports.
+// Endpoints for drills, which are scripted failure scenarios. They cover the drill library, the current run (one at a
+// time), saved runs and reports.
 
 import * as v from 'valibot';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../drill-views.ts';

@@ -17,8 +17,8 @@ const targetFields = {
 };
 
 /**
- * Validates the shape of a fault from the page or the command line. The supervisor checks later whether the fault is
- * valid for the cluster.
+ * Validates the structure of a fault from the page or the command line. The supervisor checks later whether the fault
+ * is valid for the cluster.
  */
 export const faultSchema = v.variant(
   'kind',
@@ -57,7 +57,7 @@ export const faultInputs = {
   'fault.drop': v.object({ faultId: v.string() }),
   /** Returns the held message, decoded field by field. */
   'fault.message': v.object({ faultId: v.string() }),
-  /** Clears and adds faults in one step, to change many links at once. */
+  /** Clears and adds faults in one step, for example to change many network links at once. */
   'fault.replace': v.object({ clear: v.array(v.string()), add: v.array(faultSchema) }),
   'fault.clearAll': v.object({}),
   'broker.powerLoss': v.object({ brokerId, torn: v.boolean() }),

@@ -9,15 +9,15 @@ export const observeMsMax = 15 * 60_000;
 export const healthInputs = {
   'health.shape': v.object({}),
   /**
-   * Runs every health check. The cluster is sampled twice, `observeMs` apart, to see whether groups advance and how
-   * fast disks fill.
+   * Runs every health check. To see whether groups advance and how fast disks fill, the cluster is usually sampled
+   * twice, `observeMs` apart.
    */
   'health.check': v.object({
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(observeMsMax))),
   }),
   /**
-   * Renders the latest health check as HTML. If `without` lists brokers or racks, the report shows the predicted effect
-   * of losing them instead.
+   * Renders the latest health check as HTML, running a check first if there is none. If `without` lists brokers or
+   * racks, the report shows the predicted effect of losing them instead.
    */
   'health.report': v.object({
     clusterName: v.string(),

@@ -8,7 +8,9 @@ const nothing = v.object({});
 const place = v.pipe(v.string(), v.maxLength(249));
 
 export const incidentInputs = {
-  /** Starts an incident from the library without revealing which one. The same seed selects the same incident. */
+  /**
+   * Starts an incident from the library without revealing which one. The same seed and level select the same incident.
+   */
   'incident.start': v.object({
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),

@@ -57,7 +57,7 @@ const setup = v.object({
 }) satisfies v.GenericSchema<KeyLabSetup>;
 
 export const labInputs = {
-  /** Starts the lab with its own topic and group, which are deleted when it ends. */
+  /** Starts the key-skew lab. It uses its own topic and group, which are deleted when the lab ends. */
   'labs.runKeys': setup,
   /** Changes the partition count, the number of consumers or the key strategy while the lab is running. */
   'labs.changeKeys': layout,

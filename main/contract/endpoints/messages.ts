@@ -1,4 +1,4 @@
-// Endpoints of the Messages screen.
+// Endpoints that read and produce records.
 //
 // Reading is stateless: each request carries the positions returned by the previous one, and a live tail is a request
 // that waits for new records. The engine therefore has nothing to clean up when a screen closes.
@@ -117,8 +117,8 @@ export const messageInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * Selects the newest `count` offsets across all partitions. The range can also include older offsets, but is
-       * rarely more than twice as large. A compacted topic may yield fewer than `count` records.
+       * Starts far enough back to include the newest `count` offsets across all partitions. The result may include
+       * older offsets too. A compacted topic may yield fewer than `count` records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -177,10 +177,7 @@ export const messageInputs = {
   'messages.latest': v.object({
     topic,
     positions,
-    /**
-     * The ids of the keys that the client has collected in earlier steps of the scan. `keysMax` limits how many keys it
-     * may collect.
-     */
+    /** The ids of the keys that the client has collected in earlier steps of the scan. */
     heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
     keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
@@ -233,7 +230,7 @@ export const messageInputs = {
     topic,
     /** Base64 of the format in main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
-    /** The response includes an individual result for this many records at the start of the input. */
+    /** The number of leading records for which the response includes an individual result. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
   /** Produces `count` generated messages, starting at index `from`. A given plan always yields the same messages. */
@@ -293,9 +290,8 @@ export type DecodedView = {
    */
   readonly labeledText: string | null;
   /**
-   * A variant of `text` that includes the proto3 fields that were omitted because they have default values. It is null
-   * if there are too many such fields. It is absent if there are none, if `text` is truncated, or if the request set
-   * `omitVerbatim`.
+   * A variant of `text` that also shows the proto3 fields that have default values. Null if there are too many such
+   * fields. It may be absent, for example if `text` is truncated.
    */
   readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
@@ -461,17 +457,11 @@ export type MessageOutputs = {
   'messages.import': {
     readonly written: number;
     readonly refused: number;
-    /** Number of records that may or may not have been written. */
+    /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
-    /**
-     * The individual results of the first few failed records, and of as many leading records as the request's
-     * `firstTold` specifies.
-     */
+    /** The results of the request's first `firstTold` records, and of the first few records that failed. */
     readonly told: readonly IndexedResult[];
-    /**
-     * The error that rejected the whole import. Null if the records did not all fail with the same error, or if the
-     * error concerns an individual record.
-     */
+    /** Set if all records failed with the same error, unless that error is caused by an individual record. */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
   'messages.generate': {

@@ -1,5 +1,5 @@
-// The page's preferences. The app stores them, because a browser's own storage is tied to a port that changes at every
-// start. The app treats a value as opaque text. The page parses it and validates its shape.
+// Endpoints for the UI's preferences. The app stores them, because a browser ties its own storage to the port, which
+// can change at every start. Values are opaque text, which the page parses and validates.
 
 import * as v from 'valibot';
 

@@ -1,4 +1,5 @@
-// Endpoints for probing a user's program and reading saved reports. One probe runs at a time, on a dedicated cluster.
+// Endpoints for probes, which inject faults into a user's program to test its delivery guarantee. One probe runs at a
+// time, on a dedicated cluster.
 
 import * as v from 'valibot';
 import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
@@ -47,8 +48,8 @@ export const probeInputs = {
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
   /**
-   * Exports a probe's report. The `drill` format is a drill file that reproduces one injected fault: the one at `index`
-   * in the report, or by default the clearest example of the first finding.
+   * Exports a probe's report. The `drill` format is a drill file that reproduces one injected fault. `index` selects
+   * that fault, and defaults to the clearest example of the first finding.
    */
   'probe.report': v.object({
     probeId,

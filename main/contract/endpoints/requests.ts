@@ -1,4 +1,5 @@
-// Endpoints of the Requests screen. New requests are pushed, and brokers report them only while there is a subscriber.
+// Endpoints of the Requests screen, which shows the Kafka requests that the brokers handle. Brokers report requests
+// only while there is a subscriber.
 
 import * as v from 'valibot';
 import type { RequestDetails, RequestView } from '../request-views.ts';

@@ -78,8 +78,8 @@ export type SubjectView = {
    */
   readonly level?: string | null;
   /**
-   * Set if the subject has its own settings but no compatibility level. Registries then apply their built-in default
-   * level instead of the global one, and this field holds that default.
+   * The registry's built-in default level, which overrides the global level for this subject. Set only if the subject
+   * has its own settings but no compatibility level.
    */
   readonly builtInLevel?: string;
 };
@@ -159,8 +159,8 @@ export type SchemaOutputs = {
   /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
   /**
-   * `numbers` lists all version numbers. `versions` has the details, newest first, but may be limited to the newest and
-   * the requested version. `level` is the effective compatibility level, or null if the registry does not report it.
+   * `numbers` lists all version numbers. `versions` has their details, newest first, and may omit older versions.
+   * `level` is the effective compatibility level, or null if the registry does not report it.
    */
   'schemas.subject': {
     readonly level: string | null;

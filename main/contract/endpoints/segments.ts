@@ -1,5 +1,5 @@
-// Endpoints of the partition pages, which read a replica's files directly from disk. Index entries that the broker
-// still holds in memory are not visible.
+// Endpoints that inspect a partition's replicas, mostly by reading their files directly from disk. They do not see
+// index entries that the broker still holds in memory.
 
 import * as v from 'valibot';
 
@@ -150,15 +150,18 @@ export type SegmentOutputs = {
     /** Base offset of the active segment, which is never compacted. */
     readonly activeBaseOffset: number;
     readonly scannedBytes: number;
-    /** False if the counts cover only part of the log. */
+    /** False if the scan reached its size limit, so that the counts cover only some of the closed segments' data. */
     readonly scannedAll: boolean;
     readonly keys: number;
     readonly records: number;
     readonly stay: number;
-    /** Size of the retained records, uncompressed and excluding batch headers. */
+    /** The uncompressed size of the records that compaction would keep, excluding batch headers. */
     readonly stayBytes: number;
     readonly superseded: number;
-    /** Number of retained records that are tombstones. They are removed after `delete.retention.ms`. */
+    /**
+     * The number of tombstones among the records that compaction would keep. They are removed after
+     * `delete.retention.ms`.
+     */
     readonly tombstones: number;
     /**
      * The number of records without a key. The cleaner removes such records, which can only have been written before

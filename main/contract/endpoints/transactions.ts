@@ -7,7 +7,10 @@ const transactionalId = v.pipe(v.string(), v.minLength(1));
 
 export const transactionInputs = {
   'transactions.list': v.object({}),
-  /** Returns the offsets of each partition that the transaction has written to. */
+  /**
+   * Returns the transaction's first offset, the last stable offset and the high watermark for each partition in the
+   * transaction.
+   */
   'transactions.partitions': v.object({ transactionalId }),
   /** Bumps the producer epoch, which aborts any open transaction and fences the current producer. */
   'transactions.fence': v.object({ transactionalId }),
@@ -56,12 +59,15 @@ export const transactionsListedMax = 1000;
 export type TransactionPartition = {
   readonly topic: string;
   readonly partition: number;
-  /** Offset of the transaction's first record, or null if it is not open in this partition. */
+  /**
+   * The offset of the transaction's first record. Null if the transaction is not open in this partition, or if the
+   * leader did not report it.
+   */
   readonly firstOffset: number | null;
   /** Null if the leader did not report it. */
   readonly lastStableOffset: number | null;
   readonly highWatermark: number | null;
-  /** Why the leader did not report the offsets, or null if it did. */
+  /** Why the partition's producers could not be described, or null if they could. */
   readonly problem: string | null;
 };
 

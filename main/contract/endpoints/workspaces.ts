@@ -115,7 +115,7 @@ export const workspaceInputs = {
   'workspaces.start': v.object({ id }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),
-  /** Deletes the workspace's data and keeps its settings. */
+  /** Deletes a local cluster's data and keeps its settings. */
   'workspaces.reset': v.object({ id }),
   'workspaces.delete': v.object({ id }),
   /**

@@ -7,8 +7,8 @@ export function toOutageCluster(shape: ClusterShape): OutageCluster {
   const partitionsByTopic = new Map(
     shape.topics.map(({ name, partitions }) => [name, partitions.map(({ partition }) => ({ topic: name, partition }))]),
   );
-  // A group with members depends only on the topics that it subscribes to. For a group without members, use the
-  // partitions with committed offsets, because consumers with manual assignment may still read them.
+  // A group with a known subscription depends only on the subscribed topics. For any other group, use the partitions
+  // with committed offsets, because consumers with manual assignment may still read them.
   const partitionsOf = ({ subscribedTopics, offsets }: ShapeGroup): OutageGroup['partitions'] =>
     subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
   const unreachableBrokers = shape.brokers.filter(({ isUnreachable }) => isUnreachable === true).map(({ id }) => id);

@@ -9,7 +9,10 @@ const shareStateTopic = '__share_group_state';
 
 export type TopicOutcome = {
   readonly topic: OutageTopic;
-  /** The predicted outcomes of the partitions that would not be fully available, by partition number. */
+  /**
+   * The outcomes of the partitions that are not predicted to be available, by partition number. This includes unknown
+   * outcomes.
+   */
   readonly impaired: ReadonlyMap<number, PartitionOutcome>;
 };
 
@@ -72,8 +75,8 @@ function findCoordinator(
 }
 
 /**
- * Checks whether a share group can store its delivery state for a partition. Returns true if it can, the name of the
- * unwritable state partition if it cannot, and null if this is unknown.
+ * Checks whether a share group can store its delivery state for a partition. Returns true if it can, and null if this
+ * is unknown. Otherwise, `blockedBy` names the unwritable state partition.
  */
 function storesShareState(
   shareState: TopicOutcome | undefined,

@@ -1,5 +1,4 @@
-// The facts about a cluster that an outage prediction needs. Except in `rack`, null means that a fact could not be
-// read.
+// The input of an outage prediction. In these types, null usually means that a value could not be read.
 
 export type OutageBroker = {
   readonly id: number;

@@ -5,16 +5,25 @@ import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
 import { acceptsWrites } from './partition-outcome.ts';
 import { hidesOffsetsTopic, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
 
-/** The predicted effect of stopping one broker or rack. The counts exclude problems that the cluster already has. */
+/**
+ * The predicted effect of stopping one broker or rack. `offline`, `writesRefused`, `uncleanElections` and
+ * `groupsStopped` count only new problems.
+ */
 export type OutageTableRow = {
   readonly target: OutageTarget;
-  /** `down` means that all of the target's brokers are already down. */
+  /**
+   * Whether it is safe to stop the target. `down` means that its brokers are already down, while the quorum is not
+   * known to be lost.
+   */
   readonly verdict: 'safe' | 'unsafe' | 'unknown' | 'down';
   readonly quorumLost: boolean | null;
   readonly offline: number;
   readonly writesRefused: number;
   readonly uncleanElections: number;
-  /** The number of groups that stop. It is null instead of 0 if some groups could not be read or predicted. */
+  /**
+   * The number of groups that would stop. Null if none is known to stop, but some groups could not be read or
+   * predicted.
+   */
   readonly groupsStopped: number | null;
   /**
    * The number of already unwritable partitions that have a replica on this broker or rack. Stopping that replica could
@@ -23,7 +32,7 @@ export type OutageTableRow = {
   readonly recoveriesDelayed: number;
   /** The number of partitions on this broker or rack whose outcome could not be predicted. */
   readonly unknownPartitions: number;
-  /** The brokers outside this outage that are listed as live but did not respond. Omitted if there are none. */
+  /** The other brokers that the metadata lists as live, but that did not respond. Omitted if there are none. */
   readonly unreachableBrokers?: readonly number[];
 };
 

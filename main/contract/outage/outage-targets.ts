@@ -16,8 +16,8 @@ export function parseOutageTarget(text: string): OutageTarget | null {
 }
 
 /**
- * Returns the ids of the target's brokers, or an empty list if there is no such broker or rack. The caller must report
- * an empty list as an error. Otherwise the outage of a misspelled target would look harmless.
+ * Returns the ids of the target's brokers, or an empty list if there is no such broker or rack. Validate user input
+ * first, or the outage of a misspelled target would look harmless.
  */
 export function brokersOfTarget(brokers: readonly OutageBroker[], target: OutageTarget): number[] {
   return brokers

@@ -72,9 +72,9 @@ export function predictPartition(
 }
 
 /**
- * Elects a leader for a partition that has lost its whole ISR. A live eligible leader replica (ELR) comes first.
- * Failing that, any live replica is elected if the topic allows unclean elections. The new leader starts as the only
- * in-sync replica.
+ * Elects a leader for a partition that has lost its whole ISR. A live eligible leader replica (ELR) is preferred.
+ * Failing that, the first live replica is elected if the topic allows unclean elections. The new leader starts as the
+ * only in-sync replica.
  */
 function electOutsideIsr(
   topic: TopicSettings,
@@ -84,8 +84,8 @@ function electOutsideIsr(
   const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
   const [firstLive] = live;
   if (firstLive === undefined) return { state: 'offline' };
-  // The controller clears the ELR whenever the ISR meets `min.insync.replicas`. For such a partition, an ELR that could
-  // not be read is therefore known to be empty.
+  // The controller clears the ELR whenever the ISR meets `min.insync.replicas`. In that case, the ELR is known to be
+  // empty even if it could not be read.
   const eligible =
     partition.eligibleLeaderReplicas ?? (hasMinimum(topic, partition, partition.inSyncReplicas) === true ? [] : null);
   if (eligible === null) return { state: 'unknown', missing: 'eligible leader replicas' };

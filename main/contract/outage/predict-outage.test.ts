@@ -91,7 +91,7 @@ describe('partitions', () => {
   });
 });
 
-describe('the quorum', () => {
+describe('quorum loss', () => {
   it('leaders and ISRs stay frozen when the quorum loses its majority', () => {
     const topics = [topic('t', 1, everywhere, { replicas: [3, 1] }, { replicas: [3, 4] })];
     expect(predictOutage(cluster(topics), brokers(1, 2))).toMatchObject({
@@ -148,7 +148,7 @@ describe('groups and transactions', () => {
     expect(predictOutage(shared, brokers(2)).groupsStopped).toEqual([]);
   });
 
-  it('reports groups as unknown if they or their coordinators could not be read', () => {
+  it('reports a group as unknown if the group or its coordinator could not be read', () => {
     const hidden = cluster([topic('safe', 2, everywhere)], { groups: [reader('a', 'safe')] });
     expect(predictOutage(hidden, brokers(1)).unknown.groups).toEqual(['a']);
     expect(predictEachOutage(hidden)[0]).toMatchObject({ verdict: 'unknown', groupsStopped: null });
@@ -174,7 +174,7 @@ describe('groups and transactions', () => {
   });
 });
 
-describe('the table of brokers and racks', () => {
+describe('predictEachOutage', () => {
   const verdicts = (of: OutageCluster) =>
     Object.fromEntries(predictEachOutage(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
 

@@ -29,12 +29,12 @@ export type OutageEffects = {
   readonly groupsStarved: readonly string[];
   /**
    * The number of partitions of `__transaction_state` that accept no writes. Producers whose transactional id belongs
-   * to one of them cannot begin or end a transaction. `total` is 0 if the topic does not exist or is not visible.
+   * to one of them cannot begin or end a transaction. `total` is 0 if the cluster does not list that topic.
    */
   readonly transactionCoordinators: { readonly stopped: number; readonly total: number };
   /** The number of partitions that get another leader. */
   readonly leaderChanges: number;
-  /** The number of partitions that keep a leader but lose an in-sync replica. */
+  /** The number of partitions that still have a leader, but fewer in-sync replicas than before. */
   readonly isrShrinks: number;
   /**
    * The partitions and groups whose outcome cannot be predicted. `reasons` describes the data that could not be read.
@@ -215,8 +215,8 @@ function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, Topic
 }
 
 /**
- * Whether the cluster has groups but does not list `__consumer_offsets`, which means that the user is not authorized to
- * see that topic.
+ * Whether the cluster has groups but does not list `__consumer_offsets`. This usually means that the user is not
+ * authorized to describe that topic.
  */
 export function hidesOffsetsTopic({ groups, topics }: OutageCluster): boolean {
   return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);

@@ -56,8 +56,8 @@ export type BuildOptions = {
 };
 
 /**
- * Builds the clone and returns its report. Throws ClusterError on failure, with the code CLONE_CANCELLED if `signal`
- * was aborted. The directory is then left with an unfinished clone.
+ * Builds the clone and returns its report. A failure leaves an unfinished clone in the directory. If `signal` is
+ * aborted, throws a ClusterError with the code CLONE_CANCELLED.
  */
 export async function buildClone(options: BuildOptions): Promise<CloneReport> {
   const { runtime, prepared, dataDir, brokerScript } = options;

@@ -5,7 +5,7 @@ import { loadProject } from '../project/load-project.ts';
 import { convertCloneToProject } from './clone-project.ts';
 import { planClone } from './plan-clone.ts';
 
-test('the project file generated from a clone contains its brokers and topics, and lists what was left out', () => {
+test('the project file generated from a clone has the clone’s brokers and topics, and lists what was left out', () => {
   const configs = { 'flush.ms': '9223372036854775807', 'cleanup.policy': 'compact,delete' };
   const [orders, uneven] = [topicShape('007', [[3, 1]], configs), topicShape('uneven', [[1, 2], [3]])];
   const shape = clusterShape({ topics: [orders, uneven], groups: [groupShape('line\nusers: { a: b }', [orders])] });

@@ -39,8 +39,9 @@ export function convertCloneToProject({
 }
 
 /**
- * Returns the broker settings that make Kafka create an internal topic with the same layout as in the source. They are
- * derived from the topic itself, because the source's broker settings may have changed since it was created.
+ * Returns the broker settings that make Kafka create an internal topic with the source's partition count and
+ * replication factor. They are derived from the topic itself, because the source's broker settings may have changed
+ * since it was created.
  */
 function internalTopicSettings(topic: CloneTopic): [string, string][] {
   if (!isInternalTopic(topic.name)) return [];

@@ -34,7 +34,7 @@ test('reports missing topics and differences in partition count, replication fac
   ]);
 });
 
-test('ignores differences in inherited defaults, list order and replica placement, and an explicitly set default', () => {
+test('topics count as equal despite different inherited defaults, list order, replica placement or an explicitly set default', () => {
   const first = topicShape('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
   const second = topicShape('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
   const otherDefaults = { ...second, effectiveSettings: { ...second.effectiveSettings, 'min.insync.replicas': '1' } };

@@ -88,8 +88,8 @@ function pairUp<Item>(lists: Pair<readonly Item[]>, nameOf: (item: Item) => stri
 }
 
 /**
- * Lists the differences between two clusters' topics or subjects. An item is not reported as missing from a cluster if
- * `mayHide` returns true, which means that it may exist there but could not be read.
+ * Lists the differences between two clusters' topics or subjects. `mayHide` returns true for an item that may exist in
+ * a cluster but could not be read. Such an item is not reported as missing.
  */
 function listDifferences<Item>(
   kind: ClusterDifference['kind'],
@@ -129,8 +129,8 @@ function compareTopics(topics: Pair<ShapeTopic>): Change[] {
 }
 
 /**
- * Compares one topic config. It counts as equal if the values match, even if one topic sets it explicitly and the other
- * inherits it from the broker.
+ * Compares one topic config by its effective value, whether that is explicit or inherited. The order of list elements
+ * is ignored.
  */
 function compareSetting(topics: Pair<ShapeTopic>, name: string): Change[] {
   const [first, second] = mapPair(topics, ({ explicitSettings, effectiveSettings }) => {

@@ -62,7 +62,7 @@ test('the plan’s notes list the unselected topics and groups, and the data tha
   expect(noted(plan, /not authorized/)).toEqual(['orders']);
 });
 
-test('brokers in different racks replace dedicated controllers as voters, unless addsControllers is set', () => {
+test('by default, brokers in different racks become the voters, and addsControllers keeps the dedicated controllers instead', () => {
   const brokers = ['a', 'a', 'b', 'b', 'c'].map((rack, index) => brokerShape(index + 1, rack));
   const quorum = { leaderId: 100, voters: [100, 101, 102].map((id) => ({ id, isCaughtUp: true })) };
   const voters = (plan: ClonePlan) => plan.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id);
@@ -70,7 +70,7 @@ test('brokers in different racks replace dedicated controllers as voters, unless
   expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
 });
 
-test('a cluster with too many replicas is reduced to one topic for each way in which an outage can affect a partition', () => {
+test('a cluster with too many replicas is reduced to topics that represent every way in which its partitions can fail', () => {
   const healthy = Array.from({ length: 20 }, (_, index) => topicShape(`healthy-${index}`));
   const single = [topicShape('on-1', [[1]]), topicShape('also-on-1', [[1]]), topicShape('on-2', [[2]])];
   const wide = topicShape('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);

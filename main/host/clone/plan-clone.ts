@@ -9,16 +9,16 @@ import { planDefaults, planTopicSettings } from './plan-settings.ts';
 import { countReplicas, reduceTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
-  /** Selects the topics to clone. The internal topics are always cloned. */
+  /** Selects the topics to clone. It does not apply to internal topics. */
   readonly includesTopic?: (name: string) => boolean;
   /**
-   * The target maximum number of brokers. If the source has more, some are left out, and their replicas move to the
-   * others. The clone can exceed it to fit the voters, `keptBrokerIds` and the largest replication factor.
+   * A soft limit on the number of brokers. If the source has more, some are left out, and their replicas move to the
+   * others. The voters, `keptBrokerIds` and the largest replication factor take precedence over the limit.
    */
   readonly brokersMax?: number | undefined;
   /**
-   * The maximum number of replicas, not counting internal topics. If the source has more, only representative topics
-   * are cloned.
+   * A soft limit on the number of replicas, not counting internal topics. If the source has more, only representative
+   * topics are cloned. See `reduceTopics`.
    */
   readonly replicasMax?: number | undefined;
   /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
@@ -90,8 +90,8 @@ function selectTopics(shape: ClusterShape, includesTopic: (name: string) => bool
 }
 
 /**
- * Plans the clone's groups. Only groups with committed offsets can be cloned, because the clone has no consumers, and a
- * group without members exists only through its offsets.
+ * Plans the clone's groups. The clone has no consumers, so a group exists there only through its committed offsets.
+ * Share groups, and groups without offsets in the cloned topics, are left out.
  */
 function planGroups({ groups }: ClusterShape, topics: readonly CloneTopic[], notes: CloneNotes): CloneGroup[] {
   const partitionCounts = new Map(topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));

@@ -1,5 +1,5 @@
-// Chooses the configs of a clone's brokers and topics. Each config that cannot be copied from the source is listed in
-// the clone's notes. Pure.
+// Chooses the configs of a clone's brokers and topics, and adds notes about the configs that cannot be copied from the
+// source. Pure.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
@@ -89,7 +89,7 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
 
 /**
  * Returns the configs with which to create a topic: those set explicitly in the source, plus inherited values that
- * differ from the clone's broker defaults.
+ * differ from the clone's broker defaults. Configs that cannot be cloned are added to `notes` instead.
  */
 export function planTopicSettings(
   topic: ShapeTopic,

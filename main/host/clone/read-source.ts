@@ -96,7 +96,7 @@ function noteSchemas({ level, subjects, unread }: ExportedSchemas, isPartial: bo
   for (const { subject, reason } of unread) notes.add('not-read', `Subjects: ${reason}`, [subject]);
 }
 
-/** Whether the name is that of a Kafka Connect config topic, including MirrorMaker 2's. */
+/** Whether the name looks like that of a Kafka Connect or MirrorMaker 2 config topic. */
 const isConnectConfigTopic = (name: string): boolean =>
   /connect(?:[._-].*)?[._-]configs?$/i.test(name) || /^mm2-configs\b/.test(name);
 

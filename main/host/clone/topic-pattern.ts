@@ -3,10 +3,10 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { compileTopicRegex, InvalidRegex } from '../../wire/protocol/topic-regex.ts';
 
-/** A pattern is treated as a regular expression if it contains `.*` or one of these special characters. */
+/** A pattern entry is treated as a regular expression if it contains `.*` or one of these special characters. */
 const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 
-/** Splits a pattern at commas. A pattern with a regular expression quantifier such as `{2,3}` is not split. */
+/** Splits a pattern at commas. A pattern with a range quantifier such as `{2,3}` is not split. */
 const entriesOf = (pattern: string): string[] => (/\{\d*,\d*\}/.test(pattern) ? [pattern] : pattern.split(','));
 
 /**

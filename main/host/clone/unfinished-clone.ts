@@ -44,7 +44,7 @@ export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore 
 }
 
 /**
- * Whether an unfinished clone can be resumed, which is the case once record copying has started. Before that point,
+ * Whether an unfinished clone can be resumed, which requires a checkpoint of the record copy. Before that point,
  * rebuilding the clone is just as fast.
  */
 export function canResume(directory: ClusterDirectory): boolean {

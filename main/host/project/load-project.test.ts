@@ -37,7 +37,7 @@ test.each([
   ['UTF-8 with a byte-order mark and CRLF', Buffer.from(`\ufeff${project.replaceAll('\n', '\r\n')}`)],
   ['UTF-16', Buffer.from(`\ufeff${project}`, 'utf16le')],
   ['Windows-1252', Buffer.from(project, 'latin1')],
-])('reads a project saved as %s, and turns on the registry and the authorizer that it needs', (_, bytes) => {
+])('reads a project saved as %s, and enables the schema registry and the authorizer', (_, bytes) => {
   expect(load(decodeTextFile(bytes))).toMatchObject({
     cluster: {
       brokers: 2,
@@ -110,9 +110,6 @@ test.each([
   ['seed: { file: s.jsonl, key: orderId }', lines, 'has the field "orderId"'],
   ['seed: s.jsonl, configs: { cleanup.policy: compact }', '{"a":1}', 'line 1 of s.jsonl has no key'],
   ['seed: s.csv', 'red,green\nblue,black\n', 'may be a header'],
-])(
-  'an invalid seed file is rejected before any record is written, with the settings { %s }',
-  async (settings, content, message) => {
-    await expect(seedOf(settings, /s\.(jsonl|csv)/.exec(settings)?.[0] ?? '', content)).rejects.toThrow(message);
-  },
-);
+])('rejects an invalid seed file for a topic with the settings { %s }', async (settings, content, message) => {
+  await expect(seedOf(settings, /s\.(jsonl|csv)/.exec(settings)?.[0] ?? '', content)).rejects.toThrow(message);
+});

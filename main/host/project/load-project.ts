@@ -39,7 +39,7 @@ type LoadContext = Pick<ProjectSource, 'read'> & {
 export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const schemaKinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
 
-/** Throws ProjectFileError, which lists every problem. */
+/** Throws ProjectFileError, which lists the problems found. */
 export function loadProject({ where, text, read }: ProjectSource): Project {
   const { file, at } = parseProjectFile(text, where);
   const problems: string[] = [];
@@ -105,7 +105,7 @@ function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Proj
 
 /**
  * Validates a topic's replication factor and replica assignment against the project's brokers. If the file does not
- * specify the number of brokers, the controller checks that limit later.
+ * specify the brokers, the checks that need them are left to the controller.
  */
 function checkReplicas(
   name: string,
@@ -180,9 +180,8 @@ export function loadSchema(
 }
 
 /**
- * Loads a topic's seed definition and checks that its file is readable. The records are validated later, just before
- * they are written. An already seeded topic may have a newer schema that they no longer match, and that is not an
- * error.
+ * Loads a topic's seed definition and checks that its file is readable. The records are validated only just before they
+ * are written, because an already seeded topic may have moved on to a schema that they do not match.
  */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };

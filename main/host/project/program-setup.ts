@@ -69,8 +69,8 @@ export async function prepareProgram(
 
 /**
  * Adapts a project for a probe of the user's program:
- * - The program's input and output topics are not seeded, because the probe counts every record in them. They use
- *   LogAppendTime.
+ * - The program's input and output topics use LogAppendTime. They are not seeded, because the probe counts every
+ *   record.
  * - Other topics are seeded without a rate limit, so that seeding is complete before the program starts.
  * - Replication factors and assignments are dropped, because the cluster's brokers may differ from those in the file.
  * - ACLs are dropped, because the program connects without authenticating.

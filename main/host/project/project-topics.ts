@@ -1,5 +1,5 @@
-// Creates a project's missing topics and applies changed settings to the existing ones. Nothing is removed, and
-// replicas are never moved.
+// Creates a project's missing topics. Existing topics get changed configs and additional partitions. Nothing is
+// removed, and replicas are never moved.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

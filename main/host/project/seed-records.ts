@@ -151,9 +151,9 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * Encodes the text of a key or value with a schema. The text is tried as JSON first. If it is not valid JSON, or is a
- * scalar that the schema rejects, it is encoded as a string, because the file reader has stripped any quotes.
- * `fieldNames` lists the schema's fields for a table row, and is null otherwise.
+ * Encodes the text of a key or value with a schema. The text is tried as JSON first. Invalid JSON, or a scalar that the
+ * schema rejects, is encoded as a string, because the file reader has stripped any quotes. For a table row,
+ * `fieldNames` lists the fields of the record schema.
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
   // Reject binary data. A leading zero byte suggests that it is already in a schema registry's wire format.
@@ -184,8 +184,8 @@ function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
 }
 
 /**
- * Encodes a table row with a schema. Cells are untyped, so a cell that the schema rejects is retried once as another
- * type: a number or null as a string, and a string as JSON.
+ * Encodes a table row with a schema. Cells are untyped, so a rejected cell is retried once as another type. A number or
+ * null is retried as a string, and a string is parsed as JSON.
  */
 function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
   try {

@@ -1,5 +1,5 @@
-// Warns if a topic's seed records are already older than its retention. The brokers would delete them within minutes,
-// and the topic would not be seeded again.
+// Warns if a topic's seed records are already older than its retention. The next retention check may delete them, and
+// the topic would not be seeded again.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { exceededRetentionMs } from '../../contract/retention-configs.ts';

@@ -23,8 +23,8 @@ export type SeedTarget = {
    */
   endOffsets(): Promise<number[]>;
   /**
-   * Returns each partition's records from its offset in `from` up to its offset in `until`. Returns null if any of them
-   * is no longer in the log.
+   * Returns the records between the offsets in `from` and `until`, which are indexed by partition. Returns null if any
+   * of those records is no longer in the log.
    */
   readBetween(from: readonly number[], until: readonly number[]): Promise<readonly StoredRecord[] | null>;
   /**

@@ -55,8 +55,8 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // Save a new checkpoint, unless this batch is being resent after a crash. The old checkpoint must then stay, so
-      // that a second crash can be recovered from by reading the records of both attempts.
+      // Save a new checkpoint, unless this batch is being resent after a crash. In that case, keep the old checkpoint,
+      // so that recovery from a second crash reads the records of both attempts.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });
@@ -91,7 +91,7 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   return { kind: 'complete', total, wasResumed: resumed !== null };
 }
 
-/** The records that were written to the topic after the last checkpoint. Duplicates are counted. */
+/** The records found in the topic after the last checkpoint, with a count for each combination of key and value. */
 class PresentRecords {
   readonly #counts = new Map<string, number>();
 

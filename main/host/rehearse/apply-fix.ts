@@ -1,5 +1,5 @@
-// Applies the actions of suggested fixes to a copy of a ClusterShape (a cluster's brokers, topics and settings),
-// without changing any real cluster. Pure.
+// Applies the fixes that the health check suggests to a copy of a ClusterShape (a cluster's brokers, topics and
+// settings), without changing any real cluster. Pure.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';

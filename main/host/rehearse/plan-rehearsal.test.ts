@@ -47,7 +47,7 @@ describe('planRehearsal', () => {
     expect(groups).toMatchObject([{ name: 'billing', topic: 'orders' }]);
   });
 
-  it('for an outage that the user chose, applies the fixes of the findings about the affected topics', () => {
+  it('for a user-chosen outage, applies the fixes that are suggested for the affected topics', () => {
     const plan = planRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
     expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
@@ -77,7 +77,7 @@ describe('planRehearsal', () => {
     expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
   });
 
-  it('limits the prediction for a large cluster to the partitions and groups that it tests', () => {
+  it('limits the prediction for a large cluster to the tested partitions and groups', () => {
     const topics = Array.from({ length: 1000 }, (_, index) => topicShape(`topic-${index}`, [[2]]));
     const groups = topics.map((topic) => groupShape(`reads-${topic.name}`, [topic]));
     const plan = planRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
@@ -109,7 +109,7 @@ describe('compareOutcomes', () => {
     ]);
   });
 
-  it('warns that the result may not apply to the source if its topic settings could not be read', () => {
+  it('warns that the result may not apply to a source whose topic settings could not be read', () => {
     const unread = {
       ...topicShape('orders'),
       explicitSettings: null,

@@ -29,7 +29,7 @@ export type RehearsalPlan = {
   readonly groups: readonly OutageGroup[];
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
-  /** The topics that the outage affects. The rehearsal's producers write to these topics first. */
+  /** The topics that the outage affects. They are preferred when choosing the topics that get continuous traffic. */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
@@ -118,7 +118,7 @@ function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[
   return [...new Set([...offline, ...writesRefused].map((name) => name.slice(0, name.lastIndexOf('-'))))];
 }
 
-/** Returns the findings that describe an outage and affect at least one of the given topics. */
+/** Returns the findings that suggest an outage to rehearse and affect at least one of the given topics. */
 function findRelatedFindings({ findings }: CheckReport, topics: readonly string[]): Finding[] {
   const harmed = new Set(topics);
   return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
@@ -126,7 +126,7 @@ function findRelatedFindings({ findings }: CheckReport, topics: readonly string[
 
 /**
  * Plans a clone within the size limits. If all topics fit, it includes them all, so that the rehearsal can also reveal
- * unpredicted failures. Otherwise it is limited to the affected topics, if there are any.
+ * unpredicted failures. Otherwise it is limited to the affected non-internal topics, if there are any.
  */
 function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
   const replicas = shape.topics
@@ -159,8 +159,8 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
 }
 
 /**
- * Chooses up to `groupsMax` groups to test, so that every predicted outcome is represented. Share groups are left out,
- * because they depend on `__share_group_state`, which clients cannot write to directly.
+ * Chooses up to `groupsMax` groups to test, including one for each predicted reason why a group stops. Share groups are
+ * left out, because they depend on `__share_group_state`, which clients cannot write to directly.
  */
 function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];

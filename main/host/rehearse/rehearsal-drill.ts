@@ -1,5 +1,5 @@
-// Builds the drill (a scripted scenario) that runs an outage rehearsal. It has producers and consumer groups on the
-// affected topics, and steps that stop the brokers. Pure.
+// Builds the drill (a scripted scenario) that runs an outage rehearsal. It has producers and consumer groups on a few
+// topics, and steps that kill the brokers. Pure.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { present } from '../../core/assert.ts';

@@ -1,8 +1,7 @@
 // Implements the outage rehearsal endpoints for one local or external cluster. The outage is run on a temporary clone,
 // and the cluster itself is only read.
 //
-// Every CLI command loads this file. To keep startup fast, the code that plans, runs and reports a rehearsal is
-// imported on demand.
+// To keep startup fast, the code that plans, runs and reports a rehearsal is imported on demand.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';

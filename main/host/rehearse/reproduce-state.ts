@@ -2,8 +2,8 @@
 //
 // In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The source may differ
 // in each respect, which changes the outcome of an outage. A rehearsal therefore first stops the nodes that are down in
-// the source. To reproduce an out-of-sync replica on a live broker, it puts that replica on an extra broker and stops
-// that one too.
+// the source. An out-of-sync replica on a live broker is reproduced by placing it on an extra broker, which is stopped
+// too.
 
 import type { CloneNote } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';

@@ -85,7 +85,7 @@ const missingDataImpact: Readonly<Record<ShapePart | EvidencePart, Pick<Unchecke
     },
   };
 
-/** The ids under which a report can list data that could not be checked. */
+/** The ids of the kinds of data that a report can list in `notChecked`. */
 export const notCheckedIds: readonly string[] = Object.keys(missingDataImpact);
 
 export function buildCheckReport(evidence: Evidence): CheckReport {

@@ -16,7 +16,7 @@ test('--fail-on fails for a finding at or above the given level, unless the find
   expect(computeCheckVerdict(report, 'info', ['restart-stops-writes'])).toBe('passed');
 });
 
-test('--fail-on does not pass if data that could not be read might hide a finding at the given level', () => {
+test('--fail-on reports "incomplete" if unread data might hide a finding at the given level', () => {
   const report = reportOf(clusterShape(), { gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }] });
   expect(computeCheckVerdict(report, 'critical', [])).toBe('passed');
   expect(computeCheckVerdict(report, 'warning', [])).toBe('incomplete');
@@ -31,7 +31,7 @@ test('the verdict for a predicted outage is "passed" only if nothing becomes una
   expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
 });
 
-test('while a live broker does not respond, the restart verdict for every other broker is unknown', () => {
+test('while one live broker does not respond, it is unknown whether the other brokers are safe to stop', () => {
   const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isUnreachable: true }), brokerShape(3, 'c')];
   const shape = clusterShape({ brokers });
   const outage = summarizeOutage(shape, broker(1));
@@ -42,7 +42,7 @@ test('while a live broker does not respond, the restart verdict for every other 
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
 
-test('while a broker is down, the fix for a single-replica topic says to start it first and suggests no changes', () => {
+test('while a broker is down, the fix for a single-replica topic only advises starting that broker', () => {
   const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isFenced: true }), brokerShape(3, 'c')];
   for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
     const { findings } = reportOf(clusterShape({ brokers, topics: [topicShape('audit', [partition])] }));

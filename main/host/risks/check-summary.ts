@@ -24,7 +24,10 @@ export type CheckSummary = ClusterFacts &
 
 export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without: readonly string[] };
 
-/** The result of `--fail-on`. `incomplete` means that no problem was found, but some checks could not be completed. */
+/**
+ * The result of `--fail-on`. `incomplete` means that nothing was found that fails the check, but some data that it
+ * needs is missing.
+ */
 export type FailOnVerdict = 'passed' | 'failed' | 'incomplete';
 
 function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShape): ClusterFacts {
@@ -72,8 +75,8 @@ export function computeCheckVerdict(
 }
 
 /**
- * Computes the `--fail-on` verdict for a predicted outage. Any loss of availability fails, whichever severity the user
- * chose.
+ * Computes the `--fail-on` verdict for a predicted outage. Any unavailability or unclean election fails, whichever
+ * severity the user chose.
  */
 export function computeOutageVerdict(prediction: OutagePrediction): FailOnVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;

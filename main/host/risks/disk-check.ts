@@ -84,8 +84,8 @@ export function checkDisks(evidence: Evidence): Finding[] {
 }
 
 /**
- * Whether the topic grows without limit, because neither retention nor compaction applies. Returns false for
- * repartition and internal topics, whose records are deleted by Kafka Streams or by a coordinator.
+ * Whether the topic's disk usage grows without limit, because neither retention nor compaction applies. Returns false
+ * for repartition and internal topics, whose records are deleted by Kafka Streams or by a coordinator.
  */
 function isUnbounded(topic: ShapeTopic): boolean {
   const retention = retentionOf(topic);
@@ -112,8 +112,8 @@ function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {
  * Estimates how much a log directory grows within `forecastMs`.
  *
  * A short observation sees writes but rarely a deletion, so each replica's growth is capped at the size that its
- * retention allows. Compacted topics are left out, because their size depends on their keys. Out-of-sync replicas are
- * left out too, because they grow faster while catching up.
+ * retention allows. Compacted and repartition topics are left out, because retention does not determine their size.
+ * Out-of-sync replicas are left out too, because they grow faster while catching up.
  */
 function forecastGrowth(
   evidence: Evidence,

@@ -8,8 +8,8 @@ import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 
 /**
- * A group is reported as about to lose records once the age of its oldest unread record exceeds this fraction of the
- * retention time.
+ * A group is reported as about to lose records once its unread records have used up this fraction of `retention.ms` or
+ * `retention.bytes`.
  */
 export const retentionWarningFraction = 0.8;
 /**
@@ -30,19 +30,16 @@ export type EvidencePart =
   | 'controller-racks';
 
 /**
- * The data that the health checks evaluate. Maps are keyed by `topic-partition` unless stated otherwise. A missing
- * entry means that the value is unknown.
+ * The data that the health checks evaluate. The maps declared here are keyed by `topic-partition` unless stated
+ * otherwise. A missing entry means that the value is unknown or was not needed.
  */
 export type Evidence = ClusterSnapshot & {
   /** An earlier sample, or null if only one was taken. */
   readonly earlier: ClusterSnapshot | null;
   readonly maxTimestamps: ReadonlyMap<string, number>;
-  /**
-   * For each partition, the offset below which records are close to expiry: their age exceeds the fraction
-   * `retentionWarningFraction` of `retention.ms`.
-   */
+  /** For partitions with lag, the offset below which records are close to expiry. See `retentionWarningFraction`. */
   readonly expiringBelow: ReadonlyMap<string, number>;
-  /** For each partition, the offset below which all records are older than `stallThresholdMs`. */
+  /** For partitions with lag, the offset below which all records are older than `stallThresholdMs`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the next record that a group would receive, keyed by {@link positionKey}. It is Infinity if only
@@ -51,8 +48,8 @@ export type Evidence = ClusterSnapshot & {
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**
-   * Each partition's number of producer ids in the first sample and in the second (`now`). `now` is null if the
-   * partition was counted only once.
+   * For the sampled partitions, the number of producer ids in the first sample and in the second (`now`). `now` is null
+   * if the partition was counted only once.
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
@@ -100,8 +97,8 @@ export function listPositions(shape: ClusterShape): GroupPosition[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. If the group's next record was not fetched, a single unread
- * offset is ignored, because it may be a transaction marker.
+ * Whether the group has an unread record below `offset`. If `nextRecords` has no entry for this position, a single
+ * unread offset is ignored, because it may be a transaction marker.
  */
 export function hasUnreadBelow(
   { nextRecords }: Evidence,

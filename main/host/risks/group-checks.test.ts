@@ -80,7 +80,7 @@ describe('the stalled group check', () => {
     expect(findingIds(committedAt([41, 90]), evidence)).toEqual([]);
   });
 
-  test('a short observation reports at most a possible stall, and only if the unread records are old', () => {
+  test('a short observation without commits reports a possible stall only if the unread records are old', () => {
     const shape = committedAt([40]);
     expect(findingIds(shape)).toEqual([]);
     expect(findingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);

@@ -1,5 +1,5 @@
-// The checks of consumer groups: records that retention deletes before they are read, groups that make no progress,
-// and committed offsets that may expire.
+// The health checks of consumer groups, such as records that retention deletes before they are read, groups that make
+// no progress, and committed offsets that may expire.
 
 import type { ShapeGroup } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
@@ -153,8 +153,8 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
   if (unreadBytes >= limit * retentionWarningFraction) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
-  // `margin` is how far the group is ahead of the log start offset. Warn if it would reach zero by shrinking again as
-  // much as it did between the two samples.
+  // `margin` is the distance from the log start offset to the group's position. Warn if it has lost at least half of
+  // its size between the two samples.
   const margin = next - logStartOffset;
   const gain = before.next - before.logStartOffset - margin;
   return gain > 0 && gain >= margin;

@@ -25,8 +25,8 @@ const offsetsPartitionBytesMax = 1e9;
 /** By default, Kafka 4 rejects records whose timestamp is further in the future than this. */
 const aheadMsMax = 3_600_000;
 /**
- * A timestamp below this limit was probably given in seconds. The limit is the year 1973 in milliseconds, but beyond
- * the year 5000 in seconds.
+ * A timestamp below this limit was probably given in seconds. Read as milliseconds, the limit is in 1973. Read as
+ * seconds, it is beyond the year 5000.
  */
 const secondsTimestampMax = 1e11;
 

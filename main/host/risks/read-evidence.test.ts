@@ -1,4 +1,4 @@
-// Runs the whole check against real brokers in a simulation.
+// Runs the whole health check against Highwater's brokers in a simulation.
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -101,7 +101,7 @@ test('a healthy cluster passes, and the check sends only read-only requests and 
   expect((await check()).shape.topics.map(({ name }) => name)).toEqual(['orders']);
 });
 
-test('reports a fenced broker with its rack and ELR membership, and then the loss of the quorum', async () => {
+test('reports a fenced broker’s rack and ELR membership, and reports quorum loss after a second broker fails', async () => {
   const { cluster, create, check } = await startCluster();
   await create('orders', 1, { 'min.insync.replicas': '3' });
   await cluster.stop(3);
@@ -117,7 +117,7 @@ test('reports a fenced broker with its rack and ELR membership, and then the los
   expect(frozen.notChecked.map(({ id }) => id)).toEqual(expect.arrayContaining(['quorum', 'moves']));
 });
 
-test('a hung broker delays the check by only one timeout, and its groups are reported as not checked', async () => {
+test('a hung broker delays the check by only one timeout, and that broker’s groups are reported as not checked', async () => {
   const { cluster, create, check } = await startCluster({ 'broker.session.timeout.ms': '600000' });
   await create('orders', 3);
   const hung = (await check()).shape.quorum?.leaderId === 3 ? 2 : 3;
@@ -155,7 +155,7 @@ test('finds a hanging transaction, stalled groups, expiring records and future t
   ]);
 });
 
-test('data that the user may not read is reported as not checked, and the checks that need it do not pass', async () => {
+test('data that the user may not read is reported as not checked, and the dependent checks do not pass', async () => {
   const { cluster, create, commit, check, access, settle } = await startCluster({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',

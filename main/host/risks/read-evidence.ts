@@ -40,13 +40,19 @@ const openTransactionPartitionsMax = 2000;
  */
 const producerPartitionsPerRequest = 20;
 const producerPartitionsMax = 200;
-/** A lag of up to this many offsets may consist only of transaction markers and aborted records. */
+/**
+ * The largest lag for which the next record is fetched, to rule out that the lag consists only of transaction markers
+ * and aborted records.
+ */
 const markerLagMax = 10;
 const recordLookupsMax = 20;
 
 export type EvidenceOptions = {
   readonly clock: Clock;
-  /** The time between the two samples. By default, an idle cluster without lag is sampled only once. */
+  /**
+   * The time between the two samples, or 0 to take only one. By default, a second sample is taken only if there is
+   * something to observe, such as lag or recent writes.
+   */
   readonly observeMs?: number | undefined;
   /** Waits for the given time. It may reject in order to cancel the check. */
   pause(ms: number): Promise<void>;
@@ -182,8 +188,8 @@ async function readNextRecords(
 }
 
 /**
- * Finds hanging transactions. Only partitions whose last stable offset is below the high watermark are searched,
- * because the others have no open transaction.
+ * Finds hanging transactions. Only partitions whose last stable offset is below the high watermark can have one, and at
+ * most `openTransactionPartitionsMax` of them are searched.
  */
 async function readHangingTransactions({ client, shape, gaps }: Reading): Promise<readonly HangingTransaction[]> {
   const partitions = nonEmptyPartitions(shape, true);

@@ -1,6 +1,6 @@
-// Plans the reassignments and config changes that let a topic survive the loss of any one broker or rack, with every
-// acknowledged record on two replicas. All replication findings share one plan per topic. Their fixes therefore do not
-// conflict or cause new findings.
+// Plans the reassignments and config changes that the health check suggests for a topic. The goal is to survive the
+// loss of any one broker or rack, with every acknowledged record on two replicas. All replication findings share one
+// plan per topic, so that their fixes do not conflict.
 
 import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Fix, ReplicaMove } from '../../contract/findings.ts';
@@ -39,8 +39,9 @@ export class RepairPlanner {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // Suggest no changes if they must wait for a stopped broker. With too few live brokers, the plan would settle for
-    // fewer replicas and a lower `min.insync.replicas`. A reassignment of an offline partition would never finish.
+    // Suggest no changes until the stopped brokers are back, if the plan depends on them. With too few live brokers,
+    // the plan would settle for fewer replicas and a lower `min.insync.replicas`. A reassignment of an offline
+    // partition would never finish.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
@@ -91,9 +92,8 @@ export class RepairPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // Change `min.insync.replicas` only if every partition would have a spare replica. Otherwise any broker restart
-    // would stop writes. The exception is a single-replica topic that gains too few replicas for that, which gets the
-    // value 1.
+    // Use the wanted `min.insync.replicas` only if every partition would have a spare replica. Otherwise any broker
+    // restart would stop writes. A single-replica topic that gains replicas but no spare gets the value 1.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};
@@ -103,8 +103,8 @@ export class RepairPlanner {
   }
 
   /**
-   * Returns the smallest replica assignment that still has `minimum` replicas after the loss of any one broker or rack.
-   * If there is none, returns the best possible assignment.
+   * Returns an assignment that still has `minimum` replicas after the loss of any one broker or rack, adding as few
+   * replicas as possible. If there is none, returns the closest assignment that the live brokers allow.
    */
   #chooseAssignment(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);

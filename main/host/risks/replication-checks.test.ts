@@ -30,7 +30,7 @@ test('a well-configured cluster has no findings, and passes all fifteen checks',
 });
 
 describe('the single replica check', () => {
-  test('reports all single-replica topics and their groups in one finding, and in no other finding', () => {
+  test('reports all single-replica topics and their groups in exactly one finding', () => {
     const [audit, logs] = [topicShape('audit', [[2], [2], [3]]), topicShape('logs', [[2]])];
     const shape = clusterShape({ topics: [audit, logs], groups: [groupShape('archiver', [audit])] });
     expect(findingIds(shape)).toEqual(['single-replica']);
@@ -74,7 +74,7 @@ test.each([
   expect(findingIds(withTopics(topicShape('orders', [replicas], minimum(value))))).toEqual(ids);
 });
 
-test('unclean leader election is critical with min.insync.replicas=1, and is not reported with min.insync.replicas=2', () => {
+test('unclean leader election is a critical finding with min.insync.replicas=1, and no finding with min.insync.replicas=2', () => {
   const unclean = (value: number) =>
     withTopics(topicShape('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
   expect(reportOf(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
@@ -82,7 +82,7 @@ test('unclean leader election is critical with min.insync.replicas=1, and is not
 });
 
 describe('the internal topic check', () => {
-  test('a single-replica partition of __consumer_offsets affects only the groups that it stores', () => {
+  test('a single-replica partition of __consumer_offsets affects only the groups stored in that partition', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
     const groups = ['a', 'b', 'c'].map((groupId) => groupShape(groupId, []));
     expect(reportOf(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
@@ -183,7 +183,7 @@ describe('fixes', () => {
     },
   );
 
-  test('a fix waits for its reassignment to complete before it raises min.insync.replicas', () => {
+  test('the fix commands wait for the reassignment to complete before raising min.insync.replicas', () => {
     const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
     expect(commands.flatMap((command) => command.split(' &&\n'))).toEqual([
       'reassignment=$(mktemp)',

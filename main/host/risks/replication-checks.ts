@@ -153,8 +153,8 @@ const creationSettings = {
 };
 
 /**
- * Reports broker settings that would create an internal topic with a single replica. Internal topics that already exist
- * are skipped, because these settings apply only at creation.
+ * Reports broker settings that would create `__consumer_offsets` or `__transaction_state` with a single replica. A
+ * topic that already exists is skipped, because these settings apply only at creation.
  */
 function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[] {
   if (gaps.some(({ part }) => part === 'topics')) return [];

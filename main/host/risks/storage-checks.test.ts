@@ -56,7 +56,7 @@ describe('disks', () => {
   });
 });
 
-test('aborting a transaction is suggested only if it is confirmed to be hanging', () => {
+test('the fix aborts a transaction only if the transaction is confirmed to be hanging', () => {
   const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
   const findings = (doubt: string | null) =>
     reportOf(withTopic('orders'), { hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }] })

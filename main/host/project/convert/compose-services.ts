@@ -73,7 +73,7 @@ export function isComposeFile(value: unknown): boolean {
   return 'services' in root || Object.values(root).some((service) => 'image' in asMapping(service));
 }
 
-/** Returns a service's definition merged with that of the service that it `extends`, if that is in the same file. */
+/** Returns a service's definition, merged with the base service named in `extends` if that is in the same file. */
 function withExtended(services: YamlMapping, name: string, seen: ReadonlySet<string>): YamlMapping {
   const { extends: extended, ...own } = asMapping(services[name]);
   const base = scalarToText(extended) ?? scalarToText(asMapping(extended)['service']);
@@ -104,8 +104,8 @@ function roleOf(
     brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
   if ([...environment].some(isBrokerVariable)) return 'broker';
   if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
-  // Broker images are also used to run Kafka's tools. Such a service is therefore a broker only if it has no command,
-  // or its command starts a broker.
+  // Broker images are also used to run Kafka's tools. The image alone therefore identifies a broker only if the service
+  // has no command, or its command starts a broker.
   return brokerImage.test(image) && (command === '' || brokerCommand.test(command)) ? 'broker' : 'other';
 }
 

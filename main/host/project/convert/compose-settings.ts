@@ -1,5 +1,5 @@
-// Converts the `KAFKA_*` variables of a compose file's brokers into broker settings, and reports the variables that
-// Highwater does not support.
+// Converts the environment variables and `--override` options of a compose file's brokers into broker settings, and
+// reports those that cannot be converted.
 
 import { findBrokerConfig } from '../../../broker/metadata/configs/config-schema.ts';
 import { isSecretSetting } from '../../../core/secret-settings.ts';
@@ -48,7 +48,7 @@ export function brokerSettingsOf({ environment, script, skipAt }: ComposeService
   return settings;
 }
 
-/** Returns the settings for all brokers. If the brokers disagree, the first value wins. */
+/** Merges the brokers' settings into one set for the whole cluster. If the brokers disagree, the first value wins. */
 export function convertBrokerSettings(
   brokers: readonly ReadonlyMap<string, BrokerSetting>[],
   brokerCount: number,
@@ -71,7 +71,8 @@ export function convertBrokerSettings(
 
 function convertSetting(name: string, value: string | null, brokers: number): { value: string } | { reason: string } {
   if (value === null) return { reason: 'its value comes from a variable without a default' };
-  // Replace Kafka's ZooKeeper-based authorizers with StandardAuthorizer, which applies ACLs in the same way.
+  // Replace any of Kafka's built-in authorizers with StandardAuthorizer. It applies ACLs in the same way as the
+  // ZooKeeper-based ones.
   if (name === 'authorizer.class.name' && /^(?:kafka|org\.apache\.kafka)\..*Authorizer$/.test(value)) {
     return { value: standardAuthorizer };
   }

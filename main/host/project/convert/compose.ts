@@ -51,8 +51,8 @@ export function convertCompose(document: YamlDocument, skipAtLine: (line: number
 }
 
 /**
- * Reports the parts of a service that are not converted. That is the whole service unless it is a broker or a registry.
- * For a broker, it is the files and scripts that are not read.
+ * Reports what is not converted from a service. A service that is neither a broker nor a registry is reported as a
+ * whole. For a broker, the files and scripts that are not read are reported.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {
@@ -101,7 +101,7 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
 }
 
 /**
- * Returns the first broker's client port. Highwater gives the other brokers consecutive ports, so each broker whose
+ * Chooses the first broker's client port. Highwater gives the other brokers consecutive ports, so each broker whose
  * port changes is reported.
  */
 function convertPorts(brokers: readonly Broker[]): number | undefined {
@@ -118,7 +118,7 @@ function convertPorts(brokers: readonly Broker[]): number | undefined {
   return first;
 }
 
-/** Returns the host port of the plaintext listener that clients outside Docker use. */
+/** Guesses the host port of the plaintext listener that clients outside Docker use. */
 function clientPortOf({ service, settings }: Broker): number | undefined {
   const words = service.script.replaceAll(/["']/g, '').split(/\s+/);
   const advertised = settings.get('advertised.listeners');

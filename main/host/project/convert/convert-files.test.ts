@@ -12,7 +12,7 @@ function convert(text: string) {
   return { ...load(renderConvertedProject(header, conversion)), skipped: conversion.skipped.join('\n') };
 }
 
-test('the starter project file is valid, even with its example lines uncommented', () => {
+test('the starter project file is valid, even with the example lines uncommented', () => {
   const text = renderStarterProject({ ...header, name: '2024' });
   expect(load(text)).toMatchObject({ name: '2024', topics: [{ name: 'orders' }] });
   const enabled = text.replaceAll(/^( *)# (?=racks|configs|users|acls| )/gm, '$1');
@@ -77,7 +77,7 @@ services:
   }
 });
 
-test('converts Redpanda and its topic commands', () => {
+test('converts a Redpanda service and rpk topic commands', () => {
   const { cluster, topics } = convert(`services:
   redpanda:
     image: redpandadata/redpanda:latest

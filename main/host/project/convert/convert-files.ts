@@ -28,7 +28,7 @@ class SourceFileError extends InvalidFileError {
   readonly advice = 'give a compose file or KafkaTopic resources; render a Helm template first';
 }
 
-/** Throws ClusterError if a file is invalid, or if the files define neither a broker nor a topic. */
+/** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
 export function convertFiles(sources: readonly SourceFile[]): ProjectConversionResult {
   const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
   const topics: SourceTopic[] = [];

@@ -5,13 +5,13 @@ import type { ProjectFile } from '../project-file.ts';
 
 export type ProjectConversionResult = {
   readonly file: ProjectFile;
-  /** The items of the source files that were not converted, each with its line number and the reason. */
+  /** A description of each item that was not converted. */
   readonly skipped: readonly string[];
 };
 
 /**
- * The values for the top of a generated project file. `schemaPath` locates the JSON Schema for editors, and is null if
- * the user's project does not have it installed.
+ * The values for the top of a generated project file. `schemaPath` is the path of the JSON Schema for editors, or null
+ * if that file is not installed.
  */
 export type ProjectHeader = { readonly name: string; readonly fileName: string; readonly schemaPath: string | null };
 
