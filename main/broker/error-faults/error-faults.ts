@@ -1,4 +1,5 @@
-// The active `error` faults of one broker process, and the number of requests that each has failed.
+// The active `error` faults of one broker process, and the number of requests that each has failed. An `error` fault
+// makes matching client requests fail with a chosen Kafka error code.
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
@@ -6,12 +7,13 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
 /**
- * How often a fault without a count limit reports its number of failed requests. Such a fault can fail thousands of
- * requests per second, too many to report individually.
+ * A fault without a count limit reports its number of failed requests at most this often. Such a fault can fail
+ * thousands of requests per second, too many to report individually.
  */
 const reportIntervalMs = 100;
 /**
- * The client id that a drill uses to create its topics and check its results. Error faults never apply to this client.
+ * The client id with which a drill (a scripted failure scenario) creates its topics and checks its results. Error
+ * faults never apply to this client.
  */
 const drillClientId = 'highwater-drill';
 
@@ -32,16 +34,18 @@ export class ErrorFaultRegistry {
   }
 
   /**
-   * Replaces the set of active faults. A fault that is new to this process starts counting failed requests at the
-   * supervisor's count, so the count survives a broker restart. A known fault keeps its local count, which is more
-   * recent.
+   * Replaces the set of active faults. A fault that is new to this process continues from its `failed` count, which the
+   * cluster supervisor keeps across broker restarts. A known fault keeps its local count, which is more recent.
    */
   apply(faults: readonly BrokerErrorFault[]): void {
     this.#faults = faults;
     this.#failed = new Map(faults.map(({ faultId, failed }) => [faultId, this.#failed.get(faultId) ?? failed]));
   }
 
-  /** Returns the faults that apply to a request, oldest first. */
+  /**
+   * Returns the faults that apply to a request, oldest first. No fault applies to brokers or to Highwater's own
+   * clients.
+   */
   matching(apiKey: number, clientId: string | null): BrokerErrorFault[] {
     if (isHighwaterClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
     return this.#faults.filter(

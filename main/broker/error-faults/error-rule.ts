@@ -72,7 +72,10 @@ export function failWholeRequest<Request, Response>(
 /** The error rule for APIs whose response has a single, top-level error code. */
 export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(injection, injection.error);
 
-/** Builds the rule for an API whose response repeats the error for each item of the request, such as each group. */
+/**
+ * Builds a rule that fails the whole request with the error response that `respond` builds. Use it where a top-level
+ * error code is not enough, for example because the response has an error code for each group.
+ */
 export function createPerItemErrorRule<Request, Response>(
   api: Api<Request, Response>,
   respond: (request: Request, error: InjectedError, version: number) => Writable<Response>,
@@ -80,7 +83,7 @@ export function createPerItemErrorRule<Request, Response>(
   return defineErrorRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
-    // If the request lists no items, its response has no field that could hold the error, so the request is served
+    // A response that consists only of empty lists has no field that could hold the error, so the request is served
     // normally.
     const isEmpty = Object.values(response as object).every((each) => Array.isArray(each) && each.length === 0);
     return isEmpty ? serve(request) : failWholeRequest(injection, response);

@@ -80,8 +80,8 @@ function serveWithFaults(
 }
 
 /**
- * Whether a broker sent the request. This is decided from the request's content, because Apache Kafka's brokers use
- * many different client ids.
+ * Whether the request's content shows that a broker sent it, for example through a replica id. The client id alone is
+ * not enough, because Apache Kafka's brokers use many different ones.
  */
 function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown): boolean {
   if (apiKey === ApiKey.AddPartitionsToTxn) return apiVersion >= brokerAddPartitionsFrom;

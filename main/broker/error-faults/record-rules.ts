@@ -1,5 +1,5 @@
-// The error rules for Produce, Fetch, ShareFetch and ShareAcknowledge. These rules set an error code on each affected
-// partition, which is where clients expect it.
+// The error rules for Produce, Fetch, ShareFetch and ShareAcknowledge. These rules usually set an error code on each
+// affected partition, which is where clients expect it. A session error can fail the whole request instead.
 
 import { CloseConnection } from '../../wire/net/router.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -42,8 +42,8 @@ const fetchSessionErrors: ReadonlySet<number> = new Set([
 const fetchSessionsFrom = 7;
 
 // The error rule for Fetch. It runs the handler even for failed topics, so that the broker's fetch session stays in
-// step with the client's, and then replaces those topics with errors. An injected fetch session error fails the whole
-// request instead.
+// step with the client's, and then replaces those topics with errors. A fault that injects a fetch session error and
+// names no topic fails the whole request instead.
 export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, selects, claim, serve } = injection;
   const { errorCode } = error;

@@ -79,7 +79,8 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
     }));
   }
   if (!claim()) return serve(request);
-  // Leaving the failed topics out of the request keeps them from being created automatically.
+  // Unless `isCarriedOut` is set, leave the failed topics out of the request, so that they are not created
+  // automatically.
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
@@ -90,8 +91,8 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
 });
 
 /**
- * The error codes that OffsetFetch returns for each partition. All other error codes are returned once for the whole
- * group.
+ * The error codes that OffsetFetch always returns per partition. Other codes are returned once per group, provided that
+ * the fault names no topic and the request version has a group-level error.
  */
 const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNSTABLE_OFFSET_COMMIT,

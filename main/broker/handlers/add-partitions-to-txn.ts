@@ -72,7 +72,7 @@ async function serve(
 }
 
 /**
- * Returns null if all partitions exist. Otherwise no partition is added, and the result is a function that gives each
+ * Checks that all partitions exist, and returns null if they do. Otherwise returns a function that gives each
  * partition's error code: UNKNOWN_TOPIC_OR_PARTITION for missing partitions, and OPERATION_NOT_ATTEMPTED for the
  * others.
  */

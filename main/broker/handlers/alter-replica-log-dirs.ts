@@ -5,11 +5,12 @@
 // - LOG_DIR_NOT_FOUND: the path is not a log directory.
 // - REPLICA_NOT_AVAILABLE: the partition is hosted only on other brokers.
 // - UNKNOWN_TOPIC_OR_PARTITION: the partition does not exist.
-// - KAFKA_STORAGE_ERROR: the replica or the directory is offline.
+// - KAFKA_STORAGE_ERROR: the replica or a log directory is offline.
 // - INVALID_REPLICA_ASSIGNMENT: the directory is cordoned (KIP-1066).
+// - INVALID_TOPIC_EXCEPTION: the topic name is too long for a future log's directory name.
 //
-// If this broker has no replica of the partition yet, it remembers the requested directory and creates the replica
-// there later.
+// If this broker has no replica of the partition, it returns an error but remembers the requested directory, in case it
+// is assigned the replica later.
 
 import { toPartitionId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -10,7 +10,10 @@ export const allTopicOperationBits = encodeAuthorizedOperations(operationsByReso
 export const allClusterOperationBits = encodeAuthorizedOperations(operationsByResourceType[ResourceType.CLUSTER]);
 const allGroupOperationBits = encodeAuthorizedOperations(operationsByResourceType[ResourceType.GROUP]);
 
-/** Adds the authorized operations to a group's description. They are omitted if the description is an error. */
+/**
+ * Adds the authorized operations to a group's description, if the client requested them and the description is not an
+ * error.
+ */
 export function withGroupOperations<Group extends { readonly errorCode?: number | undefined }>(
   group: Group,
   isRequested: boolean,

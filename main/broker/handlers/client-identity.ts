@@ -1,4 +1,5 @@
-// Identifies the sender of a request in the form that groups store for their members.
+// Builds the client identity, such as the client id and host, that the group coordinator receives with a member's
+// request.
 
 import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';

@@ -1,6 +1,6 @@
 // ConsumerGroupDescribe, versions 0 to 1 (KIP-848). Version 1 reports each member's protocol (KIP-1099). The handler
-// lists every group operation as authorized. If an authorizer is configured, the API's authorization guard removes
-// those that the client may not perform.
+// does not check ACLs. If an authorizer is configured, the code in main/broker/access filters the authorized operations
+// afterwards.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -1,6 +1,6 @@
-// DescribeDelegationToken, versions 1 to 3 (KIP-48, KIP-373), served from the metadata image. The guard in
-// main/broker/access/guards/tokens.ts filters the tokens by requester. Without an authorizer, all tokens are returned,
-// as in Kafka.
+// DescribeDelegationToken, versions 1 to 3 (KIP-48, KIP-373), served from the metadata image. This handler applies only
+// the request's owner filter. If an authorizer is configured, main/broker/access/guards/tokens.ts removes the tokens
+// that the requester may not see.
 
 import {
   isOwnerOrRenewer,

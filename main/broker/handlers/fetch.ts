@@ -1,6 +1,6 @@
 // Fetch on the client listener, versions 4 to 18, for both consumers and followers. Implements KIP-74, 98, 227, 392,
-// 516, 595 (diverging epochs), 903 and 951. The route must be pipelined, so that a follower's next request can
-// interrupt its own long poll.
+// 516, 595 (diverging epochs), 903 and 951. The route must be pipelined, so that a follower can interrupt a long poll
+// by sending its next request.
 //
 // The metadata partition is served by the controller listener instead. This handler has no code for tiered storage or
 // down-conversion.

@@ -19,7 +19,10 @@ import { ControllerUnavailableError, type ControllerChannel } from '../registrat
 
 type Forwarded = Pick<ControllerApi, 'api' | 'failed'>;
 
-/** The maximum timeout of a forwarded request. A longer timeout in the client's request is reduced to this value. */
+/**
+ * The maximum time that a broker waits for the controller's response to a forwarded request, even if the client's
+ * request has a longer timeout.
+ */
 const forwardTimeoutMsMax = 60_000;
 const defaultForwardTimeoutMs = 30_000;
 
@@ -45,7 +48,10 @@ export function forwardingRoutes(channel: ControllerChannel): Route[] {
     );
 }
 
-/** Forwards the request in `context.requestFrame` to the active controller and returns its response. */
+/**
+ * Forwards the request in `context.requestFrame` to the active controller and returns its response. If the controller
+ * is unavailable, returns a REQUEST_TIMED_OUT response.
+ */
 export async function forwardToController<Request, Response>(
   channel: ControllerChannel,
   api: Api<Request, Response>,

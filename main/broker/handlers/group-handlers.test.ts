@@ -290,7 +290,7 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
     expect(unknown).toMatchObject({ errorCode: 0, members: [{ errorCode: ErrorCode.UNKNOWN_MEMBER_ID }] });
   });
 
-  it('a failed JoinGroup has a null protocol name, or an empty one before version 7', async () => {
+  it('a failed JoinGroup returns a null protocol name from version 7 on, and an empty string in earlier versions', async () => {
     const handlers = await create();
     const required = await handlers.send(joinGroupApi, 9, join);
     expect(required).toMatchObject({ errorCode: ErrorCode.MEMBER_ID_REQUIRED, protocolName: null, generationId: -1 });
@@ -341,7 +341,7 @@ describe('consumer groups (KIP-848)', () => {
     expect(await sendRequest('')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('JoinGroup with protocol type connect is rejected by a consumer group, and returns no member id', async () => {
+  it('a consumer group rejects a JoinGroup with protocol type "connect" and returns no member id', async () => {
     const handlers = await create();
     await handlers.send(consumerGroupHeartbeatApi, 1, joining);
     const refused = await handlers.send(joinGroupApi, 9, {

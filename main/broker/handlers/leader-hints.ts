@@ -1,5 +1,5 @@
-// Leader hints (KIP-951), which give a client the current leader and its endpoint when a request fails with
-// NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH.
+// Leader hints (KIP-951), which give a client the current leader and its endpoint after an error such as
+// NOT_LEADER_OR_FOLLOWER.
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import type { ClusterMetadata } from '../replication/contract.ts';

@@ -35,8 +35,7 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
 ]);
 
 /**
- * The `replicaId` values of an ordinary consumer (-1) and of the legacy debugging consumer (-2), which may also query
- * followers.
+ * The `replicaId` of an ordinary consumer is -1. The legacy debugging consumer uses -2 and may also query followers.
  */
 const consumerId = -1;
 const debuggingConsumerId = -2;
@@ -138,9 +137,8 @@ function search(
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
-  // A new leader's high watermark may be below offsets that the previous leader has already returned to clients. To
-  // keep offsets from going backwards, lookups fail until the high watermark reaches the start of the new epoch
-  // (KIP-207).
+  // A new leader's high watermark may be below offsets that the previous leader has already returned to clients. Until
+  // it reaches the start of the new epoch, a lookup whose result could go backwards fails (KIP-207).
   //
   // Compare the high watermark even for read_committed, because an open transaction can hold back the last stable
   // offset indefinitely.

@@ -182,7 +182,7 @@ describe('Metadata', () => {
     expect(handler()(8, [{ name: 'orders' }]).topics[0]?.topicAuthorizedOperations).toBe(-2147483648);
   });
 
-  it('reports only Kafka’s own topics as internal, not the schema registry’s', () => {
+  it('reports __consumer_offsets as internal, but not _schemas', () => {
     const names = [{ name: '_schemas' }, { name: '__consumer_offsets' }];
     const { topics } = handler()(12, names, { allowAutoTopicCreation: false });
     expect(Object.fromEntries(topics.map(({ name, isInternal }) => [name, isInternal]))).toEqual({

@@ -42,7 +42,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
   return (context: RequestContext, request: MetadataRequest): Writable<MetadataResponse> => {
     const image = options.image();
     const { apiVersion, listenerName } = context;
-    // Topic ids are in the schema from version 10 on, but are only supported from version 12.
+    // The request has a topic id field from version 10 on, but Kafka allows lookups by id only from version 12.
     if (apiVersion < 12 && request.topics?.some(isById) === true) return refused(request, ErrorCode.INVALID_REQUEST);
     const brokers = listUnfencedBrokers(image, listenerName);
     const view = {

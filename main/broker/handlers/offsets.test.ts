@@ -107,7 +107,7 @@ describe('ListOffsets', () => {
     });
   });
 
-  test('returns offset -1 for tiered storage queries, and rejects a special timestamp that the request version predates', async () => {
+  test('returns offset -1 for tiered storage queries, and rejects special timestamps that the request version does not support', async () => {
     const one = await cluster(1);
     for (const timestamp of [-5, -6])
       expect(await list(one, { timestamp })).toMatchObject({ errorCode: 0, offset: -1 });

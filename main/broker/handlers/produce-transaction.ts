@@ -15,16 +15,16 @@ import {
 import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
- * The first Produce version that supports TRANSACTION_ABORTABLE (11), and the first in which the broker adds partitions
- * to the transaction on the client's behalf (12).
+ * Produce supports TRANSACTION_ABORTABLE from version 11 on. From version 12 on, the broker adds partitions to the
+ * transaction on the client's behalf.
  */
 const abortableFrom = 11;
 const addsFrom = 12;
 
 /**
- * Checks that each partition with a transactional batch in a Produce request belongs to the producer's transaction.
- * Updates `topics` in place, setting an error on the partitions that fail the check. Returns a promise if it must wait
- * for the transaction coordinator.
+ * Checks that each partition with a transactional batch belongs to the producer's transaction, or adds it from Produce
+ * version 12 on. Updates `topics` in place, setting an error on the partitions that fail. Returns a promise if it must
+ * wait for the transaction coordinator.
  */
 export function verifyTransaction(
   verification: TransactionVerification,

@@ -81,7 +81,7 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test("finishes appending a request with hundreds of partitions before it starts the connection's next request", async () => {
+  test("finishes appending a request with hundreds of partitions before starting the connection's next request", async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic(900);
     // Node 1 leads every third partition.
@@ -103,7 +103,7 @@ describe('Produce', () => {
     expect(cluster.values(3, 0)).toEqual(['first of 0']);
   });
 
-  test('with acks=0, sends no response and closes the connection on failure', async () => {
+  test('with acks=0, sends no response, and closes the connection only if the append fails', async () => {
     const cluster = await oneNode();
     const good = cluster.send(1, produceApi, request(buildTestBatch(['a']), { acks: 0 }));
     let isRejected = false;

@@ -1,5 +1,6 @@
-// Responses to SASL requests on a connection that needs no authentication or has already completed it. A real SASL
-// exchange is handled by the authenticators in main/wire/net/sasl and never reaches these routes.
+// Fixed responses for security APIs, mainly for SASL requests on a connection that needs no authentication or has
+// already completed it. A real SASL exchange is handled by the authenticators in main/wire/net/sasl and never reaches
+// these routes.
 
 import { route, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -14,7 +15,7 @@ const alreadyDone = {
 
 const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 
-/** Returns the SASL routes, which are installed on both the client listener and the controller listener. */
+/** Returns the routes with fixed responses. Both the client listener and the controller listener install them. */
 export function securityRoutes(): Route[] {
   return [
     route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),

@@ -1,5 +1,5 @@
-// ShareGroupDescribe, version 1 (KIP-932). The handler lists every group operation as authorized. If an authorizer is
-// configured, the API's authorization guard removes those that the client may not perform.
+// ShareGroupDescribe, version 1 (KIP-932). The handler does not check ACLs. If an authorizer is configured, the code in
+// main/broker/access filters the authorized operations afterwards.
 
 import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -1,5 +1,5 @@
-// StreamsGroupDescribe, version 0 (KIP-1071). The handler lists every group operation as authorized. If an authorizer
-// is configured, the API's authorization guard removes those that the client may not perform.
+// StreamsGroupDescribe, version 0 (KIP-1071). The handler does not check ACLs. If an authorizer is configured, the code
+// in main/broker/access filters the authorized operations afterwards.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

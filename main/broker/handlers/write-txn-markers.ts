@@ -1,6 +1,6 @@
-// WriteTxnMarkers, versions 1 and 2 (KIP-98), sent by transaction coordinators. Version 2 carries the transaction
-// version (KIP-890). Markers for data partitions are appended directly. Markers for the offsets topic go through the
-// group coordinator, which also applies them to its pending transactional offsets.
+// WriteTxnMarkers, versions 1 and 2 (KIP-98), normally sent by transaction coordinators. Version 2 carries the
+// transaction version (KIP-890). Markers for data partitions are appended directly. Markers for the offsets topic go
+// through the group coordinator, which also applies them to its pending transactional offsets.
 
 import { offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

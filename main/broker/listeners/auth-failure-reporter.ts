@@ -12,8 +12,8 @@ export type AuthFailureReporterOptions = {
 
 const repeatAfterMs = 60_000;
 /**
- * The number of distinct authentication failures remembered for suppressing repeats. When this limit is exceeded, the
- * whole set is cleared, so a failure may be logged again.
+ * The maximum number of distinct failures remembered for suppressing repeats. At this limit all of them are forgotten,
+ * so a failure may be logged again early.
  */
 const rememberedMax = 1000;
 

@@ -1,5 +1,6 @@
 // Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers use client
-// ids like `broker-1-…` and `raft-client-1`. Faults that target clients use this to spare inter-broker connections.
+// ids like `broker-1-…` and `raft-client-1`. Fault injection uses this to affect clients without affecting inter-broker
+// connections.
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 

@@ -94,7 +94,7 @@ describe('nodes that authenticate to each other with SASL', () => {
   });
 });
 
-it('users created with `kafka-storage format --add-scram` can authenticate brokers at first startup', async () => {
+it('brokers can authenticate at first startup with credentials from `kafka-storage format --add-scram`', async () => {
   const [, mechanism] = scramMechanisms;
   if (mechanism === undefined) throw new Error('there is no SCRAM-SHA-512');
   const byScram = {

@@ -32,7 +32,7 @@ export class NodeServers {
   readonly clients: readonly RpcServer[];
   readonly #options: NodeServersOptions;
 
-  /** Creates the servers without opening their ports. Throws StartupError. */
+  /** Creates the servers without opening their ports. Throws StartupError if a listener's settings are invalid. */
   constructor(options: NodeServersOptions) {
     this.#options = options;
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
@@ -61,13 +61,14 @@ export class NodeServers {
     return [...this.clients, this.controller];
   }
 
-  /** Opens the controller listener. Throws StartupError if the port is in use. */
+  /** Opens the controller listener. Throws StartupError if the port cannot be bound. */
   openForControllers(): Promise<void> {
     return open(this.#options.runtime.clock, this.controller, 'controller');
   }
 
   /**
-   * Opens the client listeners whose security protocol satisfies `isWanted`. Throws StartupError if a port is in use.
+   * Opens the client listeners whose security protocol satisfies `isWanted`. Throws StartupError if a port cannot be
+   * bound.
    */
   async openForClients(isWanted: (protocol: SecurityProtocol) => boolean): Promise<void> {
     for (const listener of this.#options.listeners.clients) {

@@ -1,5 +1,5 @@
-// Sets up SASL for a listener: the enabled mechanisms and their users, which come from the settings (PLAIN) or the
-// metadata (SCRAM). Also resolves the credentials that this node uses for the same listener on other nodes.
+// Sets up the enabled SASL mechanisms of a listener. PLAIN users come from the settings, and SCRAM users from the
+// metadata. Also resolves the credentials that this node uses for the same listener on other nodes.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { principalName, readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';

@@ -1,4 +1,4 @@
-// Tests which certificates a running broker reloads, and which ones Kafka's validation rules reject.
+// Tests reloading certificates on a running broker, and Kafka's rules for which changes are allowed.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

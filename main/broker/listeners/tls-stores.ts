@@ -25,7 +25,7 @@ export type TlsStoresOptions = {
   readonly log: (text: string) => void;
 };
 
-/** This broker's dynamic configs. */
+/** The dynamic configs of this broker, keyed by name. */
 type DynamicConfigs = ReadonlyMap<string, string>;
 
 export class TlsStores {

@@ -11,7 +11,7 @@ export type JwksOptions = {
   readonly disk: Disk;
   readonly network: Network;
   readonly url: URL;
-  /** The `sasl.oauthbearer.jwks.endpoint.refresh.ms` setting. The two retry settings below have the same prefix. */
+  /** The `sasl.oauthbearer.jwks.endpoint.refresh.ms` setting. */
   readonly refreshMs: number;
   readonly retryBackoffMs: number;
   readonly retryBackoffMsMax: number;
@@ -48,7 +48,10 @@ export class JwksCache {
     return this.#keys;
   }
 
-  /** Requests an early refresh because a token was signed with an unknown key. */
+  /**
+   * Refreshes the keys early because a token was signed with an unknown key. Does nothing for a `file:` URL, or within
+   * `earlyRefreshIntervalMs` of the last refresh.
+   */
   refreshEarly(): void {
     const { url, clock } = this.#options;
     if (url.protocol !== 'file:' && clock.monotonicMs() - this.#refreshedMs >= earlyRefreshIntervalMs)

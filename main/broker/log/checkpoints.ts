@@ -1,6 +1,6 @@
 // Reads and formats the offset checkpoints, leader-epoch-checkpoint and partition.metadata in Kafka's text formats.
-// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpointError, so the caller can
-// handle the two differently.
+// Parsing is strict. The readers distinguish a missing file (null) from a damaged one (DamagedCheckpointError), so that
+// callers can handle the two differently.
 
 import { toLeaderEpoch, toOffset, toTopicId, type TopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
@@ -58,7 +58,7 @@ export function formatEpochCheckpoint(entries: readonly EpochEntry[]): string {
 
 /**
  * Reads the topic id from partition.metadata, or returns null if the file is missing. A malformed file throws
- * DamagedCheckpointError. With `mayBePartiallyWritten`, a malformed file returns null instead.
+ * DamagedCheckpointError, unless `mayBePartiallyWritten` is set, which treats it as missing.
  */
 export function readPartitionMetadata(
   disk: Disk,

@@ -14,8 +14,8 @@ export type CleaningRange = {
   /** Cleanable bytes divided by the sum of clean and cleanable bytes. */
   readonly dirtyRatio: number;
   /**
-   * True if an uncompacted segment is older than `max.compaction.lag.ms`. The log must then be compacted regardless of
-   * its dirty ratio.
+   * True if the first batch of an uncompacted segment is older than `max.compaction.lag.ms`. The log must then be
+   * compacted regardless of its dirty ratio.
    */
   readonly isOverdue: boolean;
 };

@@ -166,7 +166,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
   });
 });
 
-test('tombstones are removed delete.retention.ms after the first compaction that saw them', () => {
+test('a tombstone is kept for delete.retention.ms after it is first compacted, and then removed', () => {
   const clock = createManualClock();
   const log = open(newDisk(), clock);
   append(log, [record('old', startMs, 'a')]);
@@ -214,7 +214,7 @@ test('does not compact the active segment or records above the last stable offse
   expect(cleanAll(log, startMs)).toBe(2);
 });
 
-test('a compaction is abandoned when the log is truncated during it', () => {
+test('truncating the log abandons a compaction in progress', () => {
   const log = open(newDisk());
   fill(log, 40, 3);
   const range = log.cleaningRange(null, startMs);

@@ -1,9 +1,10 @@
 // One compaction pass over a log. The pass maps each key in the dirty range to its latest offset, rewrites the segments
 // without superseded records, and swaps the new segments in.
 //
-// Compaction never changes an offset and never removes the latest value of a key. The log is untouched until a new
-// segment is complete and synced, so a crash leaves either the old segments or their replacement. If the log is
-// truncated or loses segments during the pass, the pass is abandoned, because a swap would bring removed records back.
+// Compaction never changes an offset, and keeps the latest committed record of each key unless it is an expired
+// tombstone. The log is untouched until a new segment is complete and synced, so a crash leaves either the old segments
+// or their replacement. If the log is truncated or loses segments during the pass, the pass is abandoned, because a
+// swap would bring removed records back.
 //
 // The pass is a generator that yields after each chunk, so that the event loop keeps running. To wait for a sync, the
 // generator yields a promise. A sync can take a second, and a blocking one would stall every request to the broker.
@@ -29,7 +30,7 @@ import type { Segment } from './segment.ts';
  */
 export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
 
-/** The approximate number of bytes that a compaction pass reads before it yields to the event loop. */
+/** The approximate number of bytes that a compaction pass reads between two yields of its generator. */
 const pieceBytes = 256 * 1024;
 
 /** The operations that compaction needs from a PartitionLog. */

@@ -20,7 +20,10 @@ export type RecordFilter = {
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
   decide(batch: RecordBatch): BatchCompactionDecision;
-  /** Called for each record after `decide`, with the cursor positioned on the record. */
+  /**
+   * Whether to keep a record. Called after `decide` for each record of a batch that is not deleted outright, with the
+   * cursor positioned on the record.
+   */
   keeps(batch: RecordBatch, record: RecordCursor): boolean;
 };
 

@@ -12,7 +12,7 @@ function setUp() {
   return { world, add, written: () => written };
 }
 
-test('a deferred write runs after one second, also when the queue is reused after draining', async () => {
+test('deferred writes run after one second, including those added after the queue has drained', async () => {
   const { world, add, written } = setUp();
   for (const total of [100, 200]) {
     add(100);

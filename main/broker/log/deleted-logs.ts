@@ -1,5 +1,4 @@
-// Removes the `…-delete` directories of deleted logs after file.delete.delay.ms. During that delay, a deleted log's
-// files may still be open.
+// Removes the `…-delete` directories of deleted logs after file.delete.delay.ms.
 
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { fileInUseRetryMs } from './partition-directory.ts';

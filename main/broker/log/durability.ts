@@ -3,8 +3,8 @@
 //
 // After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
 // point that is too low only makes recovery slower, but one that is too high would let partially written batches be
-// served as valid. The recovery point therefore advances only after the segments and the directory are synced, and only
-// if no batches were removed during that sync. A truncation lowers the recovery point immediately.
+// served as valid. A flush therefore advances the recovery point only after the segments and the directory are synced,
+// and only if no batches were removed during that sync. A truncation lowers the recovery point immediately.
 
 import { maxOffset, minOffset, type Offset } from '../../core/ids.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';

@@ -39,7 +39,7 @@ export class FilePool {
     this.#open.delete(file);
   }
 
-  /** Closes the files that were not used since the previous call. */
+  /** Closes the files that were not used since the previous call, except those that are being synced. */
   closeIdle(): void {
     for (const file of this.#open) {
       if (file.wasUsed) file.wasUsed = false;
@@ -86,7 +86,7 @@ export class PooledFile {
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isKnownToExist: boolean;
   /**
-   * The number of writes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. The
+   * Counts the calls to `getForWrite`. The file needs a sync while this count differs from `#syncedChangeCount`. The
    * count starts at 1, because an earlier process may have left unsynced writes.
    */
   #changeCount = 1;

@@ -196,7 +196,7 @@ function countedDirectory(settings: Record<string, string> = {}) {
   return { world, open, readBytes: () => readBytes };
 }
 
-test('recovery reads only a fraction of the log after a kill, but all of it after a power loss', () => {
+test('recovery reads only a fraction of the log after a kill, but the whole log after a power loss', () => {
   const { world, open, readBytes } = countedDirectory();
   const value = 'v'.repeat(100_000);
   const first = open().createLog('t', toPartitionId(0), topicId);

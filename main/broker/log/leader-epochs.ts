@@ -26,8 +26,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Adds an entry stating that `epoch` starts at `startOffset`, and removes conflicting entries. Returns true if
-   * anything changed.
+   * Records that `epoch` starts at `startOffset`, and removes conflicting entries. Does nothing if `epoch` is already
+   * the latest epoch and starts at or before that offset. Returns true if anything changed.
    */
   assign(epoch: number, startOffset: number): boolean {
     assert(epoch >= 0 && startOffset >= 0, `epoch ${epoch} cannot begin at ${startOffset}`);
@@ -41,8 +41,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns the largest known epoch that is at most `epoch`, with its end offset. Returns null if `epoch` is negative
-   * or newer than every known epoch.
+   * Returns the end offset of `epoch`. If the log has no such epoch, the result normally describes the closest older
+   * one. Returns null if `epoch` is negative or newer than every known epoch.
    */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;

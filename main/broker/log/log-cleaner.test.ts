@@ -66,7 +66,7 @@ test("log.cleaner.io.max.bytes.per.second limits the cleaner's reads and writes"
   expect(await millisecondsToClean(faster)).toBeLessThan(tookMs / 5);
 });
 
-test('log.cleaner.enable=false disables compaction and retention of compacted logs', () => {
+test('log.cleaner.enable=false disables both compaction and retention for a compacted log', () => {
   const config = { 'cleanup.policy': 'compact,delete', 'retention.ms': '1000' };
   const { directory, log, clock } = openWith(() => ({ ...cleanerDefaults, isEnabled: false }), config);
   const { sizeBytes } = log;

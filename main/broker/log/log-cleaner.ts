@@ -66,9 +66,11 @@ export class LogCleaner {
   }
 
   /**
-   * Lowers the offset at which the log's next pass starts to `offset`, like Kafka's maybeTruncateCheckpoint. Returns
-   * true if it moved. Otherwise records appended after a truncation would count as compacted: their keys would never
-   * replace older values, and an expired tombstone would let a deleted value reappear.
+   * Moves the start of the log's next pass back to `offset`, like Kafka's maybeTruncateCheckpoint. Returns true if it
+   * moved.
+   *
+   * Without this, records appended after a truncation would count as compacted: their keys would never replace older
+   * values, and an expired tombstone would let a deleted value reappear.
    */
   lowerCleanedTo(name: string, offset: number): boolean {
     if ((this.#cleanedTo.get(name) ?? 0) <= offset) return false;

@@ -1,5 +1,5 @@
-// The topic settings that a partition log uses, with Kafka's names in camel case and Kafka's defaults.
-// main/broker/metadata validates the values, so an invalid value here is a bug.
+// The settings that a partition log uses, with Kafka's defaults. Most are topic settings, named after Kafka's in camel
+// case. main/broker/metadata validates the values, so an invalid value here is a bug.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { AssertionFailure } from '../../core/assert.ts';

@@ -146,8 +146,8 @@ export class LogDirectories {
   }
 
   /**
-   * Remembers `directory` as the place to create the partition's log later. Does nothing if `directory` already holds
-   * the log or its future copy.
+   * Remembers that the partition's log should be created in `directory` later. Does nothing if `directory` already
+   * holds the log or its future copy.
    */
   prefer(topic: string, partition: PartitionId, directory: LogDirectory): void {
     const name = partitionName(topic, partition);

@@ -62,7 +62,7 @@ test('open rejects a directory that is missing, unformatted, or belongs to anoth
   open(disk).close(1);
 });
 
-test('open rejects a locked directory until its holder closes it', () => {
+test('open rejects a directory while another LogDirectory holds the lock', () => {
   const disk = newDisk();
   format(disk);
   const holder = open(disk);
@@ -107,7 +107,7 @@ test("logs, high watermarks and log start offsets survive a restart through Kafk
   expect(again.logs.size).toBe(2);
 });
 
-test('removal of a busy deleted directory is retried and does not count as a disk failure', async () => {
+test("a deleted log's directory that is in use is removed later, without a disk failure", async () => {
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
@@ -207,7 +207,7 @@ test('recovery keeps all records when the recovery point checkpoint is damaged',
   expect(found === null ? [] : readLogContents(found)).toEqual(['0:a', '1:b']);
 });
 
-test('truncating below the recovery point rewrites its checkpoint immediately', () => {
+test('truncating below the recovery point rewrites recovery-point-offset-checkpoint immediately', () => {
   const disk = newDisk();
   format(disk);
   const directory = open(disk);
@@ -302,7 +302,7 @@ test('the first append to one new log makes the topic ids of all new logs surviv
   expect([0, 1].map((index) => after.getLog('t', toPartitionId(index))?.topicId)).toEqual([topicId, topicId]);
 });
 
-test('a power loss does not restore the clean shutdown marker of an earlier run', () => {
+test('a power loss does not restore the .kafka_cleanshutdown file of an earlier run', () => {
   const world = new SimulatedWorld({ seed: 12 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -328,7 +328,7 @@ test('a log that was empty at a clean shutdown keeps its topic id through an app
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('raising the log start offset syncs the topic id before it advances the recovery point', () => {
+test('raising the log start offset syncs the topic id before advancing the recovery point', () => {
   const world = new SimulatedWorld({ seed: 13 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -425,7 +425,7 @@ test("a promoted future log gets a zero-padded directory name if another topic's
   expect(world.runtimeFor(3).disk.isDirectory('/node-3/orders-00')).toBe(true);
 });
 
-test('a directory whose partition number exceeds 32 bits is not opened as a log', () => {
+test('a directory whose partition number exceeds the int32 maximum is not opened as a log', () => {
   const disk = newDisk();
   format(disk);
   disk.makeDirectory('/node-3/t-2147483647');

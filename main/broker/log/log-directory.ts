@@ -189,8 +189,9 @@ export class LogDirectory {
   }
 
   /**
-   * Whether the named log is missing records below its checkpointed high watermark. A shutdown on a slow disk does not
-   * sync partition directories, so on some file systems a power loss can remove a new segment or a whole new log.
+   * Whether the named log is missing records below its checkpointed high watermark. This can happen even after a clean
+   * shutdown. On a slow disk, the shutdown skips syncing the partition directories, so a later power loss can remove a
+   * new segment or a whole new log.
    */
   #endsBelowHighWatermark(name: string): boolean {
     const log = this.#logs.get(name) ?? this.#futures.get(name);
@@ -222,8 +223,8 @@ export class LogDirectory {
     const existing = this.getLog(topic, partition);
     if (existing !== null) {
       existing.adoptTopicId(topicId);
-      // An existing log was opened at startup, before the cluster metadata was loaded, so give it the topic's settings
-      // now.
+      // The log may have been opened at startup, before the cluster metadata was loaded, so give it the topic's
+      // settings now.
       if (config !== undefined) existing.updateConfig(config);
       return existing;
     }
@@ -471,8 +472,8 @@ export class LogDirectory {
   }
 
   /**
-   * Releases all files and the lock without flushing, as if the process had been killed. `hasFailed` forces a full
-   * recovery at the next start.
+   * Releases all files and the lock without flushing, as if the process had been killed. If `hasFailed` is true, the
+   * next start recovers as after a power loss.
    */
   abandon(hasFailed = this.failure !== null): void {
     if (this.#isClosed) return;

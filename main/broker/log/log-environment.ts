@@ -1,4 +1,4 @@
-// The options for opening a partition log.
+// The options and shared resources for opening a partition log.
 
 import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -8,7 +8,10 @@ import type { SegmentEnvironment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
-/** Resources shared by all logs of a node. */
+/**
+ * Resources shared between logs. `topicIds` belongs to one log directory, and the others can be shared by the whole
+ * node.
+ */
 export type LogEnvironment = SegmentEnvironment & {
   readonly tailCache: TailCache;
   readonly deferredWrites: DeferredWriteQueue;
@@ -45,8 +48,8 @@ export type PartitionLogOptions = {
    */
   readonly isReadWhileFollowing?: boolean;
   /**
-   * Called when a truncation lowers the recovery point. The callback must rewrite recovery-point-offset-checkpoint at
-   * once, or recovery would trust unsynced records appended after the truncation.
+   * Called after a truncation has moved the recovery point. The callback must rewrite recovery-point-offset-checkpoint
+   * at once, or recovery would trust unsynced records appended after the truncation.
    */
   readonly onRecoveryPointLowered?: () => void;
   /** Called after a truncation, with the log's name and the base offset of the segment that is now active. */

@@ -4,7 +4,7 @@
 import type { Offset } from '../../core/ids.ts';
 import type { RecordError } from '../../wire/records/errors.ts';
 
-/** A rejected append or request. `errorCode` is a Kafka error code that is returned to the client unchanged. */
+/** A rejected append or request. `errorCode` is the Kafka error code for the response. */
 export class LogError extends Error {
   override readonly name = 'LogError';
   readonly errorCode: number;

@@ -67,8 +67,8 @@ export function isHeaderPlausible(header: RecordBatch): boolean {
 }
 
 /**
- * Visits each complete batch in the byte range [start, end). A batch's bytes are valid only during its visit. Returns
- * the end of the last visited batch. Throws RecordsError on malformed bytes.
+ * Visits each complete batch in the byte range [start, end), until `visit` returns false. A batch's bytes are valid
+ * only during its visit. Returns the end of the last visited batch. Throws RecordsError on malformed bytes.
  */
 export function forEachStoredBatch(
   log: PooledFile,

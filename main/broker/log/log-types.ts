@@ -26,7 +26,10 @@ export type AppendResult = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   readonly maxTimestamp: number;
-  /** The append time written into the batches, or -1 if the topic uses CreateTime. */
+  /**
+   * The append time written into the batches, or -1 if the topic uses CreateTime. For a duplicate, this is the
+   * timestamp of the original batch.
+   */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: Offset;
   readonly recordCount: number;

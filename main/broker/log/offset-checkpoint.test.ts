@@ -23,7 +23,7 @@ function setUp() {
 
 const textOn = (disk: Disk): string => Buffer.from(disk.readFile(path)).toString();
 
-test('a background write replaces the file only after its sync, and then survives a power loss', async () => {
+test('a background write replaces the file only after the new contents are synced, and survives a power loss', async () => {
   const { world, disk, lines, checkpoint } = setUp();
   lines.push({ name: 't-0', topic: 't', partition: 0, offset: 4 });
   checkpoint.writeNow();

@@ -51,7 +51,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
       return offsets;
     } catch (error) {
       if (!(error instanceof DamagedCheckpointError)) throw error;
-      // Treat a damaged checkpoint as empty. Each log then falls back to the base offset of its first segment.
+      // Treat a damaged checkpoint like a missing one.
       return new Map();
     }
   }

@@ -1,5 +1,5 @@
-// Manages the files of a partition directory other than its segments: partition.metadata, leader-epoch-checkpoint and
-// files awaiting delayed removal.
+// Manages the metadata files of a partition directory (partition.metadata and leader-epoch-checkpoint) and the delayed
+// removal of deleted files.
 //
 // Unlike Kafka, this class writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or
 // electing thousands of partitions does not block on the disk. The class tracks which files and directory entries are
@@ -36,7 +36,7 @@ const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
 type MetadataFileName = (typeof metadataFileNames)[number];
 
-/** A shared empty array. Most logs never add to the lists that start with it, so sharing it saves memory. */
+/** The initial value of several lists that stay empty in most logs. Sharing one array saves memory. */
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
@@ -64,8 +64,8 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
   /**
-   * Null if the directory's list of files is synced. Otherwise the value of `#changeCount` when a file was last
-   * created, renamed or removed.
+   * Tracks whether the directory entries need a sync. The value is null if they are synced, and otherwise
+   * `#changeCount` at the time of their last change.
    */
   #unsyncedNames: number | null = 0;
   #isParentUnsynced: boolean;

@@ -131,7 +131,7 @@ describe('truncating', () => {
     }
   });
 
-  test('truncateTo the log end offset removes only the leader epochs that have no records', () => {
+  test('truncating at the log end offset removes only the leader epochs that have no records', () => {
     const log = openTestLog({ disk: newDisk() });
     append(log, ['a'], {}, 3);
     log.assignEpoch(toLeaderEpoch(5), toOffset(1));
@@ -139,7 +139,7 @@ describe('truncating', () => {
     expect(log.latestEpoch).toBe(3);
   });
 
-  test('truncateFullyAndStartAt empties the log and starts it at the given offset, even after reopening', () => {
+  test('truncateFullyAndStartAt empties the log and sets a start offset that survives reopening', () => {
     const disk = newDisk();
     const log = openTestLog({ disk, settings: smallSegments });
     fill(log, 30);
@@ -240,7 +240,7 @@ describe('retention', () => {
     expect(log.sizeBytes).toBeLessThan(size);
   });
 
-  test('deletes the segments below a raised log start offset, which survives a restart', () => {
+  test('deletes the segments below a raised log start offset, and keeps that offset after a restart', () => {
     const disk = newDisk();
     const log = openTestLog({ disk, settings: smallSegments });
     const expected = fill(log, 40);
@@ -339,8 +339,8 @@ describe('reopening a log', () => {
     append(log, ['a'], {}, 1);
     append(log, ['b', 'c'], {}, 2);
     log.abandon();
-    // Simulate a truncation to offset 0 followed by a new epoch 3, of which only the checkpoint update survived a power
-    // loss.
+    // Simulate a power loss after a truncation to offset 0 and the start of epoch 3. Only the checkpoint update reached
+    // the disk.
     const file = disk.open('/data/t-0/leader-epoch-checkpoint', 'create');
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
@@ -416,7 +416,7 @@ describe('reopening a log', () => {
 });
 
 describe('when the disk fails', () => {
-  test('a failed background sync makes the log reject appends and keep its recovery point', async () => {
+  test('after a failed background sync, the log rejects appends and does not advance the recovery point', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { disk } = world.runtimeFor(1);
     disk.makeDirectory('/data');

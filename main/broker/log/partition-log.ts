@@ -307,8 +307,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Raises the log start offset and returns true if it moved. Throws LogError OFFSET_OUT_OF_RANGE above the high
-   * watermark.
+   * Raises the log start offset and returns true if it moved. Throws LogError OFFSET_OUT_OF_RANGE if `offset` is above
+   * the high watermark.
    */
   incrementLogStartOffset(offset: number): boolean {
     if (offset > this.#highWatermark) {
@@ -392,8 +392,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Returns the largest known epoch that is at most `leaderEpoch`, with its end offset. Returns null where Kafka would
-   * respond with (-1, -1).
+   * Returns the end offset of `leaderEpoch` for OffsetForLeaderEpoch (see `LeaderEpochs.endOffsetFor`). Returns null
+   * where Kafka would respond with (-1, -1).
    */
   endOffsetForEpoch(leaderEpoch: number): EpochEndOffset | null {
     return this.#epochs.endOffsetFor(leaderEpoch, this.#logEndOffset);
@@ -451,8 +451,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Deletes the segments that exceed the retention time or size or lie below the log start offset. Returns their
-   * number.
+   * Deletes the segments that the retention settings or the log start offset allow to be deleted. Returns the number of
+   * deleted segments.
    */
   deleteOldSegments(nowMs: number): number {
     const segments = this.#segments.all;
@@ -529,9 +529,11 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * A faster `close` for slow disks, which syncs only the active segment's `.log` file if that covers all unsynced
-   * records. Returns true in that case: the indexes and other rebuildable files are unsynced, so the next start must
-   * recover the log. Otherwise calls `close` and returns false.
+   * A faster `close` for slow disks. If all unsynced records are plain appends to the active segment, only its `.log`
+   * file is synced. Otherwise this is the same as `close`.
+   *
+   * Returns true if the indexes and other rebuildable files were left unsynced, so that the next start must recover the
+   * log.
    */
   closeWithRecordsSynced(): boolean {
     if (this.#isClosed || this.failure !== null || !this.#durability.hasOnlyUnsyncedAppends) {
@@ -550,10 +552,7 @@ export class PartitionLog implements FailureListener {
     this.#directory.completeBeforeClose(this.#logEndOffset);
   }
 
-  /**
-   * Prepares for `close` by syncing the log's files in the background. If nothing is appended afterwards, `close` does
-   * not block.
-   */
+  /** Syncs the log's files in the background, so that a following `close` has little left to sync. */
   async syncForShutdown(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     this.#writeFinalFiles();
@@ -562,8 +561,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Closes the log cleanly: writes a producer snapshot, trims the indexes and syncs. After a disk error it calls
-   * `abandon` instead.
+   * Closes the log cleanly: writes a producer snapshot, trims the indexes and syncs. If the log has had a disk error,
+   * calls `abandon` instead.
    */
   close(): void {
     if (this.#isClosed) return;
@@ -671,7 +670,7 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Writes validated batches to the active segment, and only then updates the tail cache, the log end offset and the
-   * producer state. If the write fails, the in-memory state therefore never refers to the missing batches.
+   * producer state. If the write fails, none of these refers to the missing batches.
    */
   #write(validated: ValidatedAppend, changes: ProducerChanges, isFollowing: boolean): void {
     const { records, lastOffset } = validated;

@@ -55,7 +55,7 @@ describe.each([
   { stop: 'with no earlier restart', isKilled: false },
   { stop: 'after an earlier kill and restart', isKilled: true },
 ])('a power loss $stop', ({ isKilled }) => {
-  test('recovery never returns a truncated batch followed by batches written after the truncation', () => {
+  test('recovery never mixes batches removed by a truncation with batches appended after the truncation', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
       let log = open();
@@ -69,7 +69,7 @@ describe.each([
     }
   });
 
-  test('recovery drops all segments after one that lost its last batches', () => {
+  test('recovery drops all segments that follow a segment with lost batches', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
       let log = open();
@@ -82,21 +82,18 @@ describe.each([
     }
   });
 
-  test.each([1, 2, 3])(
-    'after a truncation at offset %i, recovery never leaves a gap in front of restored old segments',
-    (cut) => {
-      for (const seed of seeds) {
-        const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
-        let log = open();
-        write(log, 'old', 6);
-        log.flush();
-        log.truncateTo(cut);
-        if (isKilled) log = killed(log, cut);
-        write(log, 'new', seed % 4, 1);
-        expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
-      }
-    },
-  );
+  test.each([1, 2, 3])('recovery leaves no gap when segments removed by a truncation at offset %i reappear', (cut) => {
+    for (const seed of seeds) {
+      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+      let log = open();
+      write(log, 'old', 6);
+      log.flush();
+      log.truncateTo(cut);
+      if (isKilled) log = killed(log, cut);
+      write(log, 'new', seed % 4, 1);
+      expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
+    }
+  });
 });
 
 test('records truncated by recovery do not reappear after a second power loss', () => {
@@ -114,7 +111,7 @@ test('records truncated by recovery do not reappear after a second power loss', 
   }
 });
 
-test('recovery keeps offset gaps replicated from the leader, and the records after them', () => {
+test('recovery keeps the records that follow an offset gap replicated from the leader', () => {
   const { world, open } = machine(0, twoPagesPerSegment);
   const log = open();
   for (const offset of [0, 1, 7, 8, 20]) {

@@ -82,8 +82,9 @@ export function checkNotFenced(state: ProducerState, producerId: number, produce
 }
 
 /**
- * Rejects a transaction's first batch unless the coordinator has confirmed the transaction (KIP-890). Otherwise a late
- * batch could open a transaction that no marker ever ends, which would block the last stable offset.
+ * Rejects a transaction's first batch if verification is enabled and the coordinator has not confirmed the transaction
+ * (KIP-890). Without this check, a late batch could open a transaction that no marker ever ends, which would block the
+ * last stable offset.
  */
 function checkVerified(state: ProducerState, batch: RecordBatch, options: ValidateProducerBatchesOptions): void {
   const { producerId, producerEpoch } = batch;

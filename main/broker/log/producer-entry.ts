@@ -64,8 +64,8 @@ export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): Ba
 
 /**
  * A pending check with the transaction coordinator that this partition is in a producer's transaction (KIP-890).
- * `lowestSequence` is the lowest sequence number among the batches that wait for the check. That batch must be appended
- * first, so higher numbers are rejected.
+ * `lowestSequence` is the lowest sequence number among the batches that wait for the check. The batch with that number
+ * must be appended first, so higher numbers are rejected until then.
  */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
@@ -215,8 +215,8 @@ export class ProducerAppendValidator {
       );
     }
     if (producerEpoch !== known) {
-      // A new producer epoch must start at sequence number 0. An unknown producer may start at any number, because its
-      // state may have expired or been deleted.
+      // A new producer epoch must start at sequence number 0. This check exempts an unknown producer, because its state
+      // may have expired or been deleted.
       if (sequence === 0 || known === -1) return;
       // This is Kafka's error message verbatim, including its missing space, because client libraries and runbooks
       // match on the text.

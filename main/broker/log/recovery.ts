@@ -3,12 +3,12 @@
 //
 // The recovered log must be a prefix of a log that this replica really had. A follower can fetch missing records at the
 // end of its log again. A hole or a stale batch in the middle, however, would never be repaired, because the follower
-// compares only its last epoch and end offset with the leader. Recovery therefore stops at the first invalid batch and
-// drops all later segments, even intact ones.
+// compares only its last epoch and end offset with the leader. After an unclean shutdown, recovery therefore stops at
+// the first invalid batch and drops all later segments, even intact ones.
 //
-// Segments below the recovery point were synced, so they are read only to repair a missing index or similar damage.
-// Above the recovery point, the leader epochs are rebuilt from the batches, because leader-epoch-checkpoint and the
-// batches reach the disk independently.
+// Segments below the recovery point were synced, so they are validated only if they show damage, such as a missing
+// index. Above the recovery point, the leader epochs are rebuilt from the batches, because leader-epoch-checkpoint and
+// the batches reach the disk independently.
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -139,8 +139,8 @@ class Recovery {
   }
 
   /**
-   * Brings the marker files (see UnsyncedChangeMarkers) up to date after recovery. Removes the markers of segment rolls
-   * that are synced or were undone, and marks a truncation made by recovery as unsynced.
+   * Updates the marker files that record unsynced segment rolls and truncations (see UnsyncedChangeMarkers). Removes
+   * the markers of rolls that are synced or were undone, and adds a marker if recovery truncated the log.
    */
   #updateMarkers(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
@@ -298,10 +298,9 @@ class Recovery {
   /**
    * Returns the index of the first segment that recovery must read.
    *
-   * If the machine has not lost power, a rolled segment can be skipped when both of these hold:
-   * - A producer snapshot exists at its end offset. This proves that its indexes are complete, because a roll writes
-   *   the snapshot after the indexes, and recovery deletes the snapshot before it changes them.
-   * - Its last batch agrees with leader-epoch-checkpoint.
+   * If the machine has not lost power, a rolled segment can be skipped if its last batch agrees with
+   * leader-epoch-checkpoint and a producer snapshot exists at its end offset. The snapshot proves that the indexes are
+   * complete, because a roll writes it after the indexes, and recovery deletes it before changing them.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -380,8 +379,8 @@ class Recovery {
   }
 
   /**
-   * Returns the log end offset, or null if the log has no segments. Segments that all end before the log start offset
-   * are deleted first.
+   * Returns the log end offset, or null if no segments remain. If the whole log ends before the log start offset, all
+   * segments are deleted.
    */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;

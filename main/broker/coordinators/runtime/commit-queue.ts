@@ -1,12 +1,12 @@
 // A queue of the operations that are waiting for the high watermark of one coordinator partition. Required offsets and
-// deadlines both increase in arrival order, so entries always leave from the front, whether they succeed, time out or
-// fail. The queue holds only in-flight operations, and each is removed when its write timeout expires.
+// deadlines never decrease in arrival order, so entries always leave from the front, whether they succeed, time out or
+// fail. The write timeout limits how long an entry stays in the queue.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 
 export type HighWatermarkWaiter = {
-  /** The entry is released when the high watermark reaches this offset. */
+  /** The waiting operation succeeds when the high watermark reaches this offset. */
   readonly requiredOffset: number;
   readonly deadlineMs: number;
   readonly settle: (errorCode: number) => void;

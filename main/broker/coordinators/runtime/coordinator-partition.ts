@@ -1,8 +1,7 @@
 // The replicated state machine of one internal topic partition, for as long as this broker leads the partition.
 //
-// An operation's records are applied to the in-memory state immediately, and are appended in one batch together with
-// the records of concurrent operations. The operation's response is sent once the high watermark has passed its
-// records.
+// A non-transactional operation's records are applied to the in-memory state immediately, and are batched with the
+// records of concurrent operations. The operation's response is sent once the high watermark has passed its records.
 //
 // The lifecycle is initial → loading → active → closed. A partition that fails to load stays `failed` until an election
 // in a later leader epoch replaces it.
@@ -51,7 +50,10 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
    * `offsets.commit.timeout.ms`.
    */
   readonly writeTimeoutMs: number;
-  /** Called if the log cannot be read or replayed. The partition has no coordinator until the next election. */
+  /**
+   * Called if loading fails for a reason other than lost leadership. The partition then has no coordinator until the
+   * next election.
+   */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
@@ -179,8 +181,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { host, topic } = this.#options;
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
-    // Treat all loaded records as committed, although the last ones may not be replicated yet. Clients cannot see such
-    // records, because responses wait until the high watermark reaches the end of the loaded log.
+    // Treat all loaded records as committed, although the last ones may not be replicated yet. That is safe, because
+    // `read` and `write` hold their responses until the high watermark reaches the end of the loaded log.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
@@ -250,7 +252,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
 
   /**
    * Runs an operation that the coordinator initiates itself. If the partition is still loading, the operation is queued
-   * instead of rejected, because no client would retry it. Queued operations run first once loading ends.
+   * until loading ends. Rejecting it would lose it, because no client would retry it.
    */
   writeOnceLoaded(operation: (machine: M) => CoordinatorResult<R, null>): void {
     if (this.state === 'initial' || this.state === 'loading') this.#queuedUntilLoaded.push(operation);
@@ -336,8 +338,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Runs a read-only operation. The operation runs at once, unless the high watermark has not yet reached the end of
-   * the log that was loaded.
+   * Runs a read-only operation. Shortly after a load, the operation may have to wait until the high watermark reaches
+   * `#readableFrom`.
    */
   read<Response>(query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const now = (errorCode: number): void => {
@@ -422,7 +424,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       builder: new BatchBuilder({ compression }),
       firstOffset: this.#nextOffset,
       waits: [],
-      // All operations in the same event-loop iteration share one append and one round of replication.
+      // Defer the append, so that operations in the same event-loop iteration can share one append and one round of
+      // replication.
       flush: clock.soon(() => this.#flush()),
     };
     return this.#batch;
@@ -464,8 +467,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Closes the partition after an appended batch failed to replicate, which normally means that this broker lost
-   * leadership.
+   * Handles a replication error for an appended batch. Such an error normally means that this broker lost leadership,
+   * so the partition is closed.
    */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;

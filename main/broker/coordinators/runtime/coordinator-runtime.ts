@@ -24,7 +24,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
 
   /**
    * Called when this broker becomes the partition's leader. Loads the partition, or only updates its leader epoch if it
-   * is already loaded or loading.
+   * is already loaded or loading. A stale leader epoch is ignored.
    */
   onElection(partition: number, leaderEpoch: LeaderEpoch): void {
     if (this.#isClosed) return;

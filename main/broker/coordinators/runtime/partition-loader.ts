@@ -22,11 +22,11 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly partition: PartitionId;
   readonly family: CoordinatorRecordCodec<R>;
   readonly machine: StateMachine<R>;
-  /** The maximum number of bytes to read in one event-loop iteration. */
+  /** The number of bytes to read in one event-loop iteration. A batch larger than this is still read whole. */
   readonly loadBytes: number;
   /**
-   * Returns false once the result of the load is no longer needed. The loader then stops without calling `onLoaded` or
-   * `onFailed`.
+   * Returns false once the result of the load is no longer needed. The loader checks this before each chunk, and then
+   * stops.
    */
   readonly isWanted: () => boolean;
   readonly onLoaded: (result: { readonly endOffset: Offset; readonly recordCount: number }) => void;

@@ -19,8 +19,8 @@ export type CoordinatorResult<Record, Response> = {
    */
   readonly isAtomic?: boolean;
   /**
-   * Called before the response is sent, with NONE if the records were committed, or otherwise with the reason for the
-   * failure.
+   * Called before the response is sent. `errorCode` is NONE if the records were committed. Transactional writes do not
+   * call this.
    */
   readonly onSettled?: (errorCode: number) => void;
 };
@@ -35,13 +35,13 @@ export type StateMachine<R extends CoordinatorRecordShape> = {
    * back.
    */
   commitUpTo(offset: number): void;
-  /** Rolls back all records from `offset` on, because they could not be appended. */
+  /** Rolls back all changes from `offset` on, because the operation or its append failed. */
   revertFrom(offset: number): void;
   /** Called after the whole log has been replayed. Timers may be started from here on. */
   onLoaded(): void;
   /**
-   * Called when this broker no longer leads the partition. The state machine must fail any requests that it is still
-   * holding.
+   * Called when the loaded partition is closed, normally because this broker no longer leads it. The state machine must
+   * fail any requests that it is still holding.
    */
   onUnloaded(): void;
 };

@@ -42,7 +42,7 @@ import { ShareStateMachine, type ShareStateError, type ShareStateResult } from '
 import type { SharePartitionKey, ShareState } from './share-state.ts';
 
 export const shareStateTopic = '__share_group_state';
-/** The maximum number of bytes replayed per event-loop iteration while a coordinator partition is loading. */
+/** Caps the read size while a coordinator partition is loading, so that each event-loop iteration stays short. */
 const loadChunkBytesMax = 256 * 1024;
 
 export type ShareCoordinatorOptions = {

@@ -197,15 +197,16 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * Returns a new snapshot record for each share partition whose last snapshot is older than
-   * `share.coordinator.cold.partition.snapshot.interval.ms`. An old snapshot would keep the log from being pruned.
+   * Returns new snapshot records for the share partitions whose last snapshot is older than
+   * `share.coordinator.cold.partition.snapshot.interval.ms`, because an old snapshot keeps the log from being pruned.
+   * Returns no records if new snapshots would free no space.
    */
   coldSnapshots(): ShareCoordinatorRecord[] {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // If the two timestamps differ, the share partition's latest snapshot came from this method. If that holds for
-    // every share partition, all are idle, and more snapshots would not free any space in the log.
+    // Only the snapshots written by this method have different create and write timestamps. If every share partition's
+    // latest snapshot is of that kind, more snapshots would not free any space in the log.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)

@@ -20,8 +20,8 @@ export type ShareState = {
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
   /**
-   * The time of the last snapshot that a request caused. The periodic snapshots of idle share partitions keep this time
-   * and update only `writeTimestampMs`.
+   * The time of the last snapshot that was written for a request. `coldSnapshots` keeps this time and updates only
+   * `writeTimestampMs`.
    */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;
@@ -33,8 +33,8 @@ export type ShareState = {
   readonly leaderEpochMax: number;
   readonly stateEpochMax: number;
   /**
-   * The number of update records written for this share partition. Once the count reaches the configured limit, the
-   * next write is a snapshot, which resets the count.
+   * Counts the update records of this share partition. Once the count reaches
+   * `share.coordinator.snapshot.update.records.per.snapshot`, the next write is a snapshot, which resets the count.
    */
   readonly updateCount: number;
   /** Log offset of the latest snapshot, which supersedes all earlier records for this share partition. */

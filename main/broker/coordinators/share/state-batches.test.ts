@@ -27,7 +27,7 @@ it('the higher delivery count wins where batches overlap', () => {
   ]);
 });
 
-it('the higher delivery state id wins when delivery counts are equal', () => {
+it('the batch with the higher deliveryState wins when delivery counts are equal', () => {
   expect(combineStateBatches([batch(0, 9, 2, 1)], [batch(0, 9, 0, 1)], -1)).toEqual([batch(0, 9, 2, 1)]);
   expect(combineStateBatches([batch(0, 9, 0, 1)], [batch(5, 9, 4, 1)], -1)).toEqual([
     batch(0, 4, 0, 1),
@@ -40,7 +40,7 @@ it('drops offsets below the start offset', () => {
   expect(combineStateBatches([batch(0, 9)], [batch(10, 19, 2)], 12)).toEqual([batch(12, 19, 2)]);
 });
 
-it('a batch that spans several higher-priority batches fills only the gaps between them', () => {
+it('a batch that overlaps several batches with a higher delivery count fills only the offsets that they do not cover', () => {
   const before = [batch(0, 4, 0, 2), batch(10, 14, 0, 2)];
   expect(combineStateBatches(before, [batch(2, 20, 0, 1)], -1)).toEqual([
     batch(0, 4, 0, 2),

@@ -1,6 +1,6 @@
 // Merges the persisted offset ranges (state batches) of a share partition (KIP-932). Where two ranges overlap, the one
-// with the higher delivery count wins. If the counts are equal, the higher delivery state id wins. The functions have
-// no side effects.
+// with the higher delivery count wins. If the counts are equal, the one with the higher `deliveryState` wins. The
+// functions have no side effects.
 
 export type StateBatch = {
   readonly firstOffset: number;

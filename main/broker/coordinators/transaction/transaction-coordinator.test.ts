@@ -34,7 +34,7 @@ describe('InitProducerId', () => {
     expect(await harness.init(null, 1000, '')).toMatchObject({ errorCode: ErrorCode.INVALID_REQUEST });
   });
 
-  it('bumps the epoch for the current producer, returns the same epoch to its retry, and fences other producers', async () => {
+  it("bumps the current producer's epoch once even if the request is retried, and fences other producers", async () => {
     const harness = await TransactionHarness.create();
     const first = await harness.init();
     const second = await harness.init(first);
@@ -143,7 +143,7 @@ describe('EndTxn before transaction version 2', () => {
 
 describe('transaction markers', () => {
   it.each([ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NOT_ENOUGH_REPLICAS, null])(
-    'are sent again after a broker returns error %s',
+    'are sent again after a failed WriteTxnMarkers request (error code %s)',
     async (code) => {
       const { harness, producer } = await withOpenTransaction();
       harness.markerCode = code;
@@ -231,13 +231,13 @@ describe('timeouts, expiry and write failures', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // The timeout aborted the transaction and bumped the epoch. As in Kafka, an EndTxn with the old epoch now counts as
-    // a retry, and a commit cannot be a retry of an abort.
+    // The timeout aborted the transaction and bumped the epoch. As in Kafka, an EndTxn with the old epoch is now
+    // treated as a retry. The request is rejected, because it commits a transaction that was aborted.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });
 
-  it('also bumps the epoch on a timeout before transaction version 2', async () => {
+  it('bumps the epoch when a transaction times out under transaction version 0', async () => {
     const harness = await TransactionHarness.create();
     harness.transactionVersion = 0;
     const producer = await harness.init(null, 1000);

@@ -36,9 +36,9 @@ import type { TransactionMetadata, TransactionPartitions } from './transaction-m
 import type { TransactionCoordinatorResult } from './transaction-records.ts';
 
 export const transactionsTopic = '__transaction_state';
-/** The maximum number of bytes replayed per event-loop iteration while a coordinator partition is loading. */
+/** Caps the read size while a coordinator partition is loading, so that each event-loop iteration stays short. */
 const loadChunkBytesMax = 256 * 1024;
-/** Delay before retrying a failed operation that the coordinator initiated itself. */
+/** The delay before the coordinator tries again to resume or complete a prepared transaction. */
 const retryBackoffMs = 100;
 const transactionVersionFeature = 'transaction.version';
 

@@ -1,16 +1,20 @@
-// Adds journal events for transactions. An application that commits a hundred transactions per second would flood the
-// journal, so only a sample of the commits is journaled, with a count of the commits skipped. Aborts and fenced
-// producers are always journaled.
+// Records transaction events in the journal, Highwater's event log. An application that commits a hundred transactions
+// per second would flood the journal, so only a sample of the commits is recorded, with a count of the commits skipped.
+// Sampling does not apply to aborts and fenced producers.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
 
 /**
- * The number of new transactions per second, in each `__transaction_state` partition, whose every step is journaled.
+ * How many new transactions per second are sampled in each `__transaction_state` partition. Every step of a sampled
+ * transaction is journaled.
  */
 const sampledPerSecond = 4;
-/** A transaction that stays open this long has blocked read_committed consumers, so its end is always journaled. */
+/**
+ * The end of a transaction that was open at least this long is always journaled, because such a transaction noticeably
+ * delays read_committed consumers.
+ */
 const longMs = 1000;
 
 type Ended = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
@@ -31,8 +35,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Stores why the coordinator is aborting a transaction: a timeout or a new producer instance. By default, the journal
-   * event says that the client ended the transaction.
+   * Notes why the coordinator is aborting a transaction: a timeout or a new producer instance. Without this call, the
+   * journal event reports that the client ended the transaction.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#samplingStateOf(transactionalId).by = by;
@@ -92,8 +96,8 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // A new producer instance leaves `lastProducerEpoch` unset, and fences the old instance. A producer that bumps its
-    // own epoch sets the field, and fences no other instance.
+    // `lastProducerEpoch` is −1 if a new producer instance sent the InitProducerId request, which fences the old
+    // instance. The field is set if a producer bumped its own epoch, which fences no other instance.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;
@@ -122,7 +126,7 @@ function identityOf({ transactionalId, producerId, producerEpoch }: TransactionM
   return { transactionalId, producerId, producerEpoch };
 }
 
-/** Converts `partitions` to the sorted list format of journal events, omitting the partitions in `before`. */
+/** Converts `partitions` to the list format of journal events, omitting the partitions in `before`. */
 function toJournalPartitions(partitions: TransactionPartitions, before: TransactionPartitions | null) {
   return [...partitions]
     .map(([topic, numbers]) => ({

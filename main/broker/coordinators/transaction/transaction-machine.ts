@@ -44,7 +44,10 @@ export type TransactionStateMachineOptions = {
   readonly journal: Journal;
   /** Returns the cluster's finalized `transaction.version`. */
   readonly transactionVersion: () => number;
-  /** Called when a prepare record is committed. The transaction's markers must now be written. */
+  /**
+   * Called when a new prepare record is committed, so that the transaction's markers can be written. Not called for
+   * records replayed during loading.
+   */
   readonly onPrepared: (partition: number, metadata: TransactionMetadata) => void;
   /** Called after the whole log has been replayed, although its tail may not be committed yet. */
   readonly onLoaded: (partition: number) => void;
@@ -151,7 +154,9 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   onUnloaded(): void {}
 
-  /** Returns the prepared transactions, whose markers may still need to be written. */
+  /**
+   * Returns the prepared transactions that have no pending state change. Their markers may still need to be written.
+   */
   prepared(): TransactionMetadata[] {
     return [...this.#all()].filter((metadata) => isPrepared(metadata) && !this.#isPending(metadata.transactionalId));
   }
@@ -239,7 +244,10 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     return this.#step<number>(next, ErrorCode.NONE);
   }
 
-  /** Returns the partitions in the transaction according to the committed state, ignoring any pending change. */
+  /**
+   * Returns the partitions in the transaction according to the committed state, ignoring any pending change. Throws
+   * CoordinatorError if the producer id or epoch is wrong, or if the transaction is already ending.
+   */
   verify({ transactionalId, producerId, producerEpoch }: TransactionIdentity): TransactionPartitions {
     const entry = this.#entries.get(transactionalId);
     const current = requireCurrentProducer(entry?.committed ?? null, producerId, producerEpoch);
@@ -275,7 +283,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     return this.#step(next, { producerId, producerEpoch });
   }
 
-  /** Returns the transactions that have been open for longer than their timeout. */
+  /** Returns the transactions that have been open for longer than their timeout and have no pending state change. */
   timedOut(): TransactionMetadata[] {
     const nowMs = this.#options.clock.wallMs();
     return [...this.#all()].filter(

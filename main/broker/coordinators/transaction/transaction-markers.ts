@@ -1,6 +1,7 @@
-// Sends the markers of prepared transactions to the partition leaders, and retries until all are written. At most one
-// WriteTxnMarkers request per broker is in flight, and it carries the markers queued for that broker. Each
-// transactional id has at most one transaction whose markers are being sent.
+// Sends the markers of prepared transactions to the partition leaders. Failed writes are retried, unless the
+// coordinator or the producer has been fenced. At most one WriteTxnMarkers request per broker is in flight, and it
+// batches the markers queued for that broker. Each transactional id has at most one transaction whose markers are being
+// sent.
 
 import type {
   WriteTxnMarkersRequest,
@@ -124,7 +125,7 @@ export class TransactionMarkerSender {
     destination.queue.push(part);
     if (destination.isBusy) return;
     destination.isBusy = true;
-    // Defer sending, so that all markers from this event-loop iteration share one request.
+    // Defer sending, so that markers from the same event-loop iteration can share one request.
     const idle = destination;
     this.#options.clock.soon(() => void this.#drainQueue(broker, idle));
   }

@@ -33,7 +33,8 @@ export type TransactionMetadata = {
   readonly transactionalId: string;
   readonly producerId: number;
   /**
-   * The producer id before the last transition. It differs from `producerId` only if that transition changed the id.
+   * The producer id before the last transition, or −1 if unknown. It is used to recognize a retry from a client that
+   * missed the switch to a new id.
    */
   readonly previousProducerId: number;
   /**
@@ -43,8 +44,8 @@ export type TransactionMetadata = {
   /** The producer epoch, or −1 until the first one is assigned. */
   readonly producerEpoch: number;
   /**
-   * The epoch before the last bump, or −1. An InitProducerId request with this epoch is treated as a retry. This field
-   * is not stored in the log.
+   * The epoch before the last bump, which is used to recognize a retried InitProducerId request. It is −1 if no retry
+   * is possible, for example after a new producer instance took over. This field is not stored in the log.
    */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
