@@ -29,14 +29,17 @@ test.each([
     'Accept:text/plain|Authorization: Bearer [hidden]',
   ],
   ['options', '{"user":"ann","password":"s3cr3t-value"}', '{"user":"ann","password":"[hidden]"}'],
-])('%s=%s is masked in a config, restored from its mask, and redacted from other text', (key, value, masked) => {
-  const config = { [key]: value };
-  expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
-  expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
-  expect(createSecretRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
-});
+])(
+  'the secret in %s=%s is masked in a config, restored from its mask, and redacted from other text',
+  (key, value, masked) => {
+    const config = { [key]: value };
+    expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
+    expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
+    expect(createSecretRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
+  },
+);
 
-test('placeholders and ordinary values stay readable', () => {
+test('config provider placeholders and ordinary values are not masked', () => {
   const config = {
     'database.password': '${file:/secrets/db.properties:password}',
     'connection.url': 'jdbc:mysql://db:3306/shop?password=${env:DB_PASSWORD}',

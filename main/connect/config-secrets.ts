@@ -9,7 +9,7 @@ import { hiddenSecretPlaceholder as mask, isSecretSetting } from '../core/secret
 /** Returns whether a key's whole value is secret. */
 export type SecretKeyPredicate = (key: string) => boolean;
 
-/** Names that plugins use for secrets, in addition to those of Kafka's own settings. */
+/** Matches key names that plugins use for secrets. Kafka's own secret settings are recognized by `isSecretSetting`. */
 const secretName =
   /(?:^|[._-])(?:pass|passwd|pwd|authorization|keyfile|user\.info|(?:api|access|account|private|secret|sas)[_-]?key|(?:password|secret|credentials?)[._-](?:json|value|base64)|connection[._-]?string)$/i;
 
@@ -88,8 +88,8 @@ export function createSecretRedactor(config: ConnectorConfig, isSecret: SecretKe
 }
 
 /**
- * Replaces each masked value that the user did not edit with the real value from `stored`. Throws ClusterError if any
- * value still contains a mask.
+ * Replaces each masked value that the user did not edit with the real value from `stored`. Throws ClusterError if a
+ * changed value still contains a mask.
  */
 export function restoreMaskedValues(config: ConnectorConfig, stored: ConnectorConfig): ConnectorConfig {
   const restored = Object.entries(config).map(([key, value]): [string, string] => {

@@ -44,15 +44,15 @@ export type ConnectRequest = {
 };
 
 /**
- * The time limit for one operation, including its retries. It is below the timeouts of Connect (90 s) and of
- * Highwater's page (30 s). It is above the 10 s that the workers need by default to replace a dead leader.
+ * The time limit for one operation, including its retries. It is shorter than the request timeouts of Connect (90 s)
+ * and of Highwater's UI (30 s). It is longer than the 10 s that workers need by default to replace a dead leader.
  */
 const operationMsMax = 25_000;
-/** The timeout of one GET request. It is short enough to leave time for trying another worker. */
+/** The maximum timeout of a GET request in `request()`. It is short enough to leave time for trying another worker. */
 const readTimeoutMs = 8000;
 /**
- * The minimum time that must remain before the deadline to start a request. With less, the request would probably time
- * out, and leave it unknown whether a change was applied.
+ * A request is started only if at least this much time remains before the deadline. Otherwise it would probably time
+ * out, leaving it unknown whether a change was applied.
  */
 const attemptMsMin = 2000;
 const retryDelayMs = { first: 100, max: 1500 };
@@ -63,9 +63,8 @@ export class ConnectClient {
   readonly endpoint: RegistryEndpoint;
   readonly #reads: PacedHttpClient;
   /**
-   * The HTTP client for requests that modify the cluster. These requests send `Connection: close`, so no connection is
-   * reused. That matters because `sendHttp` repeats a request if a reused connection is reset, which could apply a
-   * change twice.
+   * The HTTP client for requests that modify the Connect cluster. It never reuses a connection (`Connection: close`),
+   * because `sendHttp` repeats a request if a reused connection is reset, which could apply a change twice.
    */
   readonly #changes: PacedHttpClient;
   #preferred: URL | null = null;

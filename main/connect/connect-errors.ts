@@ -70,8 +70,8 @@ export function classifyErrorResponse(status: number, body: string, host: string
 }
 
 /**
- * Removes the list of installed plugins, which is several kilobytes long, from Connect's error message for an unknown
- * class.
+ * Shortens a Connect error message. It removes leading exception class names, and the list of installed plugins
+ * (several kilobytes) that Connect appends for an unknown class.
  */
 const withoutPluginList = (message: string): string =>
   message.replace(/, available connectors are:.*/s, '').replace(/^(org\.apache\.kafka\.[\w.]+Exception: )+/, '');

@@ -80,7 +80,7 @@ describe('connector state', () => {
     expect(connector.state).toBe('running');
   });
 
-  test('a worker that is still starting is unhealthy, so requests go to the next worker', async () => {
+  test('a worker that is still starting is reported as such, and requests go to the next worker', async () => {
     for (const route of ['GET /health', 'GET /connectors', 'PUT /connectors/fw/pause']) {
       worker.override(route, findRecordedExchange('while the worker starts, accepting JSON'));
     }
@@ -112,13 +112,13 @@ describe('errors', () => {
     ['during rebalances', '/config'],
     ['forwarding switched off', ''],
     ['leader killed: a write', ''],
-  ])('a change is retried after a transient error (recording "%s" %s)', async (note, path) => {
+  ])('a write request is retried after a transient error (recording "%s" %s)', async (note, path) => {
     worker.override(restartRoute, findRecordedExchange(note, path), 1);
     expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
   });
 
-  test('a change is sent to the next worker if the first worker is starting or down', async () => {
+  test('a write request is sent to the next worker if the first worker is starting or down', async () => {
     worker.override('PUT /connectors/fw/pause', findRecordedExchange('while the worker starts'));
     await open()['connect.pause']({ name: 'fw' });
     await worker.stop();
@@ -130,7 +130,7 @@ describe('errors', () => {
     ['a timeout', findRecordedExchange('Kafka is down', 'late/config')],
     ['a closed connection', 'hang up' as const],
     ['a gateway timeout', { status: 504, body: '' }],
-  ])('after %s, the outcome is unknown and the change is not repeated', async (_, response) => {
+  ])('after %s, the outcome is unknown and the write request is not repeated', async (_, response) => {
     worker.override('POST /connectors', response, 1);
     await expect(create()).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
     expect([...worker.changes, ...other.changes]).toHaveLength(1);
@@ -164,7 +164,7 @@ describe('errors', () => {
     expect(worker.changes).toHaveLength(1);
   });
 
-  test('the address of an unreachable worker is not redacted', async () => {
+  test('secret redaction does not garble the address in an unreachable-worker error', async () => {
     await Promise.all([worker.stop(), other.stop()]);
     const validation = open()['connect.validate']({ config: { ...source, batch: '1' }, existing: null });
     await expect(validation).rejects.toThrow(new URL(other.url).host);
@@ -196,7 +196,7 @@ describe('passwords', () => {
     await expect(open()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow('bad [hidden]');
   });
 
-  test("a setting of type PASSWORD is hidden regardless of its name, including a transformation's setting", async () => {
+  test('a connector or transformation setting of type PASSWORD is masked regardless of its name', async () => {
     const body = [{ name: 'pin', type: 'PASSWORD' }];
     for (const name of ['demo.DemoSource', 'Sign'])
       worker.override(`GET /connector-plugins/${name}/config`, { status: 200, body });
@@ -225,7 +225,7 @@ describe('passwords', () => {
     expect(worker.connector('db').info.config).toEqual(source);
   });
 
-  test('all of a plugin’s settings are hidden if its definitions cannot be read', async () => {
+  test('plugin-specific settings are masked if the plugin’s config definitions cannot be read', async () => {
     worker.override('GET /connector-plugins/demo.DemoSource/config', findRecordedExchange('unknown plugin'));
     const { config, maskingNote } = await describeConnector('db');
     expect(config).toMatchObject({ fail: '[hidden]', topic: 'rows', 'tasks.max': '2' });

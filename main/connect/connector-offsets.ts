@@ -23,8 +23,8 @@ export function parseConnectorOffsets(body: string): readonly ConnectorOffset[] 
 }
 
 /**
- * Masks passwords in source partitions. Some source connectors use their connection URL, including its password, as the
- * partition.
+ * Masks passwords in the source partitions of a connector's offsets. Some source connectors use their connection URL,
+ * including its password, as the partition.
  */
 export const maskOffsetSecrets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));

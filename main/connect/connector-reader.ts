@@ -25,8 +25,8 @@ export class ConnectorReader {
     const deadlineMs = this.#client.deadline();
     const { cluster, connectors } = await this.#read(deadlineMs);
     const views = Array.from(connectors, async ([name, connector]): Promise<ConnectorView> => {
-      // The plugin definitions are needed only to redact stack traces, so pass an empty config for a connector that has
-      // none.
+      // The plugin's config definitions are needed only to redact stack traces. If the connector has no trace, pass an
+      // empty config to avoid fetching them.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
       return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));

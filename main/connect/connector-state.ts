@@ -70,8 +70,8 @@ export function buildConnectorView(
 }
 
 /**
- * Whether a status from this worker may be out of date, because the worker fails its health check. If the worker is not
- * among the configured addresses, the status is stale only if all configured workers fail.
+ * Whether a status from this worker may be out of date, because the worker is not known to be responsive. If the worker
+ * is not among the configured addresses, the status is stale only if no configured worker is responsive.
  */
 function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));

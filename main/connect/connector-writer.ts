@@ -22,9 +22,10 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * The codes of connection and login errors. Their messages never quote a config, so they are not redacted. Redaction
- * would garble them: without a connection, every config value counts as a secret, so even a `1` in the worker's address
- * could be masked.
+ * The codes of connection and login errors. Their messages never quote a config, so they are not redacted.
+ *
+ * Redacting them would do harm. Without a connection, the plugin's definitions cannot be read, so all plugin-specific
+ * values count as secrets. A value such as `1` could then be masked in the worker's address.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
@@ -63,7 +64,10 @@ export class ConnectorWriter {
     return null;
   }
 
-  /** Sends only the changed keys, so that passwords and concurrent changes to other keys are kept. */
+  /**
+   * Updates a connector's config. If the worker supports PATCH, only the changed keys are sent, so that concurrent
+   * changes to other keys are kept.
+   */
   async update({ name, changes }: InputOf<'connect.update'>): Promise<null> {
     const deadlineMs = this.#client.deadline();
     const path = `${connectorPath(name)}/config`;
@@ -80,8 +84,8 @@ export class ConnectorWriter {
     try {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
-      // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Refuse if the worker
-      // returned masked values, because the masks would overwrite the real passwords.
+      // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Throw if the stored config
+      // contains masks, which some workers return, because they would overwrite the real passwords.
       if (!hasClusterErrorCode(error, 'CONNECT_405')) throw error;
       rejectMaskedValues(Object.entries(config));
       await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);
@@ -219,8 +223,8 @@ export class ConnectorWriter {
     config: ConnectorConfig,
     wasMasked: SecretKeyPredicate = () => false,
   ): Promise<string> {
-    // Read the plugin's definitions first. They are needed to redact an error, and after a timeout there would be no
-    // time left to read them.
+    // Read the plugin's config definitions before sending the request. They are needed to redact an error, and after a
+    // timeout there would be no time left to read them.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
       return await this.#client.request(request);

@@ -16,7 +16,7 @@ export type SecretConfigKeys = {
   readonly unreadPlugins: readonly string[];
 };
 
-/** Keys that Connect itself defines, none of which is a password. */
+/** Common keys that are known not to be passwords. They stay readable even if a plugin's definitions cannot be read. */
 const frameworkKey =
   /^(?:name|connector\.class|tasks\.max|topics?|topics\.regex|transforms|predicates|(?:key|value|header)\.converter|errors\..+|(?:transforms|predicates)\.[^.]+\.type)$/;
 /**
@@ -42,8 +42,9 @@ export class PluginDefinitions {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
       // `transforms.a.target.type` is ambiguous: it may select the plugin of the alias `a.target`, or be a setting of
-      // the alias `a`. An alias with a dot therefore counts only if `transforms` or `predicates` lists it. Other
-      // aliases always count, because a disabled transformation may still have passwords in the config.
+      // the alias `a`. Treat a dotted name as an alias only if `transforms` or `predicates` lists it. Treat a name
+      // without dots as an alias even if it is unlisted, because a disabled transformation may still have passwords in
+      // the config.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

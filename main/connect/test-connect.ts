@@ -1,4 +1,4 @@
-// Tests each worker address of a Connect cluster. For an address that fails, the result says which setting to fix.
+// Tests each worker address of a Connect cluster, and explains why an address fails.
 
 import type { ConnectWorkerTestResult } from '../contract/connect-views.ts';
 import { explainUnreachable } from '../registry/client/registry-causes.ts';

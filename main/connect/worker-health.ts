@@ -9,8 +9,8 @@ import { classifyErrorResponse, parseConnectErrorMessage } from './connect-error
 /** The timeout of a health request. It must exceed 10 s, because an unhealthy worker takes that long to respond. */
 const checkTimeoutMs = 12_000;
 /**
- * The longest time that a caller waits for a health check. A slower check continues in the background, and its result
- * is kept for later callers.
+ * The longest time that a caller waits for a health check. A slower check continues in the background, and if it finds
+ * a problem, later callers get that result.
  */
 const waitMs = 3000;
 
@@ -26,7 +26,7 @@ export class WorkerHealthChecker {
     this.#client = client;
   }
 
-  /** Checks all workers, and directs the client's next requests to a healthy one. */
+  /** Checks all workers, and directs the client's next requests to a responsive one, if any. */
   async check(): Promise<readonly ConnectWorkerView[]> {
     const { urls } = this.#client.endpoint;
     const workers = await Promise.all(urls.map((url) => this.#checkWithinWait(url)));

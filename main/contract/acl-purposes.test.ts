@@ -25,7 +25,7 @@ test('grants a producer Write, Describe and Create on its topic, like kafka-acls
   ]);
 });
 
-test('also grants a transactional producer access to its transactional id', () => {
+test('grants a transactional producer Write and Describe on its transactional id', () => {
   expect(lines({ transactionalId: 'payments-1' }).slice(3)).toEqual([
     'User:alice from *: Write on transactional-id payments-1 (literal)',
     'User:alice from *: Describe on transactional-id payments-1 (literal)',

@@ -30,7 +30,8 @@ export type AclRequest = {
   /** Empty if the producer does not use transactions. */
   readonly transactionalId: string;
   /**
-   * The entry to create when `purpose` is `single`. In that case `topic` holds the resource name, whatever its type.
+   * The entry to create when `purpose` is `single`. The resource name then comes from `topic`, even for a group or
+   * another resource type. For the cluster resource, the name is fixed.
    */
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };

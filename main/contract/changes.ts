@@ -1,9 +1,9 @@
-// Classifies every cluster endpoint by its effect: `none` (read-only), `change`, or `loss` (may lose data, offsets,
-// access or availability). Pure.
+// Classifies every cluster endpoint by its effect on the cluster: `none` (read-only), `change`, or `loss` (may lose
+// data, offsets, access or availability). Pure.
 //
-// Two safeguards depend on this table. A read-only connection serves only requests whose effect is `none`, and the page
-// asks for confirmation before a `loss` on a production cluster. Understating an endpoint's effect can disable both
-// safeguards for it.
+// Safeguards depend on this table. For example, a read-only connection serves only requests whose effect is `none`, and
+// the UI asks for confirmation before a `loss` on a production cluster. Understating an endpoint's effect can disable
+// these safeguards for it.
 
 import type { ClusterEndpoint } from './contract.ts';
 
@@ -113,8 +113,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'samples.group': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
-  // The remaining endpoints exist only on local clusters. Users break those on purpose, so none of these counts as a
-  // `loss`.
+  // The remaining endpoints exist only on local clusters. Users break local clusters on purpose, so none of these
+  // endpoints counts as a `loss`.
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',
@@ -175,8 +175,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
 };
 
 /**
- * Returns the effect of a request, or null for an unknown endpoint. The input can override the table: `validateOnly:
- * true` gives `none`, and otherwise `unclean: true` gives `loss`.
+ * Returns the effect of a request, or null for an unknown endpoint. Two inputs override the table. A request with
+ * `validateOnly: true` has the effect `none`. Any other request with `unclean: true` has the effect `loss`.
  */
 export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };

@@ -23,7 +23,8 @@ export type ClientSecurity = {
 type Setting = readonly [name: string, value: string];
 
 /**
- * Derives default client settings for a listener. A client certificate is included only if the listener requests one.
+ * Derives default client settings for a listener. A client certificate is included only if the listener requests or
+ * requires one, and Highwater generated the certificates.
  */
 export function defaultClientSecurity({ protocol, users, tls, login }: SecuredListenerView): ClientSecurity {
   return {

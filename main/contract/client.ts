@@ -3,7 +3,10 @@
 
 import type { Bridge, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
 
-/** Returns the key that both the client and the host use for one channel of one workspace. */
+/**
+ * Returns the key that identifies a subscription to one push channel of one workspace (a cluster in the app). Both the
+ * client and the engine use it.
+ */
 export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;
 
 type Pending = { resolve(output: unknown): void; reject(error: unknown): void };
@@ -68,7 +71,9 @@ export class ContractClient implements Bridge {
     for (const { reject } of this.#pending.values()) reject(error);
   }
 
-  /** Sends all subscriptions again. Call this after a reconnect, because the host's new session has none. */
+  /**
+   * Sends all subscriptions again. Call this after a reconnect, because the engine's new session has no subscriptions.
+   */
   resubscribe(): void {
     for (const { scope } of this.#subscriptions.values()) this.#send({ type: 'subscribe', ...scope });
   }

@@ -12,7 +12,7 @@ export type ClonePlan = {
   /** Includes the internal topics. */
   readonly topics: readonly CloneTopic[];
   readonly groups: readonly CloneGroup[];
-  /** True if topics, partitions or brokers were left out because the source is too large for one machine. */
+  /** True if the clone has fewer brokers or replicas than wanted, because the source is too large for one machine. */
   readonly isReduced: boolean;
   readonly notes: readonly CloneNote[];
 };

@@ -1,5 +1,5 @@
-// Builds cluster shapes for tests. By default, each builder returns a broker, topic, group or cluster that is healthy
-// and well configured.
+// Builds ClusterShape snapshots for tests. By default, each builder returns a broker, topic, group or cluster that is
+// healthy and well configured.
 
 import { coordinatorPartition } from '../wire/protocol/partitioning.ts';
 import type {

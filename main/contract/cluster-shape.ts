@@ -11,8 +11,8 @@ export type ClusterShape = {
   /** Null if the quorum could not be described, or if the cluster uses ZooKeeper. */
   readonly quorum: ShapeQuorum | null;
   /**
-   * Present if brokers respond but no active controller does. The metadata is then frozen, so a dead broker may still be
-   * listed as live and in sync.
+   * Present if brokers respond but no active controller does. The metadata may then be out of date, so a dead broker
+   * may still be listed as live and in sync.
    */
   readonly isQuorumUnreachable?: true;
   /** Whether the cluster tracks eligible leader replicas (KIP-966). */
@@ -30,9 +30,12 @@ export type ShapeBroker = {
   readonly id: number;
   /** Null if the broker has no rack, or if `isRackKnown` is false. */
   readonly rack: string | null;
-  /** False if the rack cannot be read, because the broker is down and the cluster does not list fenced brokers. */
+  /** False if the rack cannot be read, because the broker is down and DescribeCluster did not list it. */
   readonly isRackKnown: boolean;
-  /** True if the broker is down or fenced, and therefore missing from Metadata. */
+  /**
+   * True if the controller has fenced the broker, for example because it is down. Such a broker is missing from
+   * Metadata.
+   */
   readonly isFenced: boolean;
   /**
    * Present if Metadata lists the broker but it did not respond. It may have died without being fenced yet, or it may
@@ -91,8 +94,8 @@ export type ShapeTopic = {
   /** The effective value of every setting, whether it comes from the topic, the broker or Kafka's default. */
   readonly effectiveSettings: ConfigValues | null;
   /**
-   * The configured `min.insync.replicas`, including inherited values. If it exceeds the replication factor, Kafka uses
-   * the replication factor instead.
+   * The configured `min.insync.replicas`, whether set on the topic or inherited. It can exceed the replication factor,
+   * in which case Kafka enforces the replication factor instead.
    */
   readonly minInSyncReplicas: number | null;
   /** The effective `unclean.leader.election.enable`. */
@@ -125,7 +128,7 @@ export type ShapeGroup = {
   /** For example `consumer` or `connect`. Empty for a group that only stores offsets and has never had a member. */
   readonly protocolType: string;
   readonly state: string;
-  /** The broker that coordinates the group. */
+  /** The id of the broker that coordinates the group. */
   readonly coordinator: number;
   /** The group's partition of `__consumer_offsets`. */
   readonly coordinatorPartition: number | null;
@@ -147,7 +150,7 @@ export type ShapeOffset = { readonly topic: string; readonly partition: number; 
  * others are present.
  */
 export type ShapePart =
-  /** Entire topics may be missing from the topic list. */
+  /** Used when entire topics may be missing from the topic list. */
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -157,7 +160,7 @@ export type ShapePart =
   | 'moves'
   | 'log-dirs'
   | 'offsets'
-  /** Entire groups may be missing from the group list. */
+  /** Used when entire groups may be missing from the group list. */
   | 'groups'
   | 'group-members'
   | 'group-offsets';
@@ -169,6 +172,9 @@ export type ShapePart =
 export type ShapeGap<Part extends string = ShapePart> = {
   readonly part: Part;
   readonly reason: string;
-  /** The affected topics, groups or brokers, such as `orders` or `broker 2`. Empty if the whole cluster is affected. */
+  /**
+   * The affected topics, groups or brokers, such as `orders` or `broker 2`. Empty if the missing data is not tied to
+   * specific resources.
+   */
   readonly subjects: readonly string[];
 };

@@ -1,4 +1,4 @@
-// The result of comparing two clusters.
+// Types for the result of comparing two clusters.
 
 export type ClusterDifference = {
   readonly kind: 'topic' | 'subject';

@@ -51,15 +51,18 @@ export type ConnectorState =
   | 'idle'
   | 'unknown';
 
-/** The status of the connector instance or of one task, as Connect reports it. */
+/**
+ * The status of the connector instance or of one task. A task for which Connect reports no status yet appears as
+ * UNASSIGNED.
+ */
 export type ConnectorOrTaskView = {
   /** Null for the connector instance. */
   readonly task: number | null;
   readonly state: string;
   readonly worker: string | null;
-  /** True if the worker does not pass its health check, so that `state` may be outdated. */
+  /** True if the worker is not known to be responsive, so that `state` may be outdated. */
   readonly isStale: boolean;
-  /** The last `Caused by:` of the trace. */
+  /** The root cause from the stack trace: its last `Caused by:`, or its first exception. Null if there is no trace. */
   readonly rootCause: string | null;
 };
 
@@ -76,7 +79,7 @@ export type ConnectorView = {
   /** Null until Connect reports a status. */
   readonly instance: ConnectorOrTaskView | null;
   readonly tasks: readonly ConnectorOrTaskView[];
-  /** The topics listed in the connector's `topics`, `topic` or `kafka.topic` setting. */
+  /** The topics in the first of the connector's `topics`, `topic` and `kafka.topic` settings that is present. */
   readonly topics: readonly string[];
   /** The consumer group of a sink. */
   readonly groupId: string | null;
@@ -96,7 +99,7 @@ export type ConnectorDetails = Omit<ConnectOverview, 'connectors'> & {
   readonly connector: ConnectorView;
   /** The connector's config with secrets masked. Null until Connect reports a status for the connector. */
   readonly config: ConnectorConfig | null;
-  /** Explains why config values other than passwords had to be masked, or null if only passwords are masked. */
+  /** Explains why additional config values are masked when a plugin's definitions could not be read. Otherwise null. */
   readonly maskingNote: string | null;
   readonly traces: readonly { readonly task: number | null; readonly trace: string }[];
   /** The topics that the connector has used so far. Null if Connect did not report them. */
@@ -121,9 +124,11 @@ export type ConfigField = {
 };
 
 export type ConfigValidation = {
-  /** The fields in display order: the plugin's own settings first, then Connect's common settings. */
+  /** The fields in display order, which follows the order of the groups in Connect's validation response. */
   readonly fields: readonly ConfigField[];
-  /** Keys that the plugin does not define. Connect accepts them without a warning. */
+  /**
+   * Keys that neither the plugin nor Connect defines, which are probably typos. Connect accepts them without a warning.
+   */
   readonly unknownKeys: readonly { readonly name: string; readonly suggestion: string | null }[];
 };
 

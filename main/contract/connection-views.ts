@@ -1,7 +1,8 @@
-// Settings of a connection to an external cluster, and the stage-by-stage results of testing it.
+// Settings of a connection to an external cluster, and the results of testing it step by step (DNS, TCP, TLS and so
+// on).
 //
-// Only `ConnectionSecrets` holds passwords and keys. Secrets are sent from the page to the engine and are not part of
-// any view, so settings can be displayed and exported without exposing them.
+// Passwords and keys belong in `ConnectionSecrets`, not in the settings. Secrets are sent from the page to the engine
+// and are not part of any view, so settings can be displayed and exported without exposing them.
 
 import type { RegistrySettings } from './registry-settings.ts';
 
@@ -17,8 +18,8 @@ export const environments = ['local', 'test', 'production'] as const;
 export type Environment = (typeof environments)[number];
 
 /**
- * The source of the SASL secret. For AWS, `environment` means the standard AWS variables, and `profile` names a profile
- * in the credentials file.
+ * The source of the SASL secret: the connection form, an environment variable or a file. For AWS, `environment` means
+ * the standard AWS variables, and `profile` names a profile in the credentials file.
  */
 export type LoginSource =
   | { readonly from: 'form' }
@@ -98,7 +99,8 @@ export function canReuseSavedSecrets(before: SecretDestination, now: SecretDesti
 }
 
 /**
- * Identifies where the secret is sent: to the OAuth token endpoint or to the cluster. An AWS secret key is never sent.
+ * Identifies the recipient of the secret, so that two settings can be compared. For OAUTHBEARER, it is the URL of the
+ * token endpoint. An AWS secret key is never sent.
  */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';

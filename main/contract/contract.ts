@@ -1,11 +1,12 @@
-// The contract between the engine and its clients: every endpoint and push channel. The page, the command line
-// and MCP all use it. Each feature declares its endpoints in endpoints/.
+// The contract between the engine and its clients: every endpoint and push channel. The page, the command line and MCP
+// all use it. Each feature declares its endpoints in endpoints/.
 //
-// Client and host types are both derived from these lists, so a mismatch is a compile error. Types do not protect
-// against what arrives at run time, so the host also validates every input against its schema before calling a handler.
+// The types of both sides are derived from these lists, so a mismatch is a compile error. Types do not protect against
+// what arrives at run time, so the host (the serving side) also validates every input against its schema before calling
+// a handler.
 //
-// The `workspaces.*`, `preferences.*` and `clone.*` endpoints address the app. All others address the cluster of the
-// workspace named in the message, which defaults to the workspace that the app was started with.
+// A workspace is one cluster in the app. The endpoints in `AppEndpoint` address the app as a whole. All others address
+// the workspace named in the message, which defaults to the workspace that the app was started with.
 
 import * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
@@ -144,12 +145,12 @@ export const pushChannelNames = [
   'workspaces.changed',
 ] as const satisfies readonly PushChannel[];
 
-/** An error response for the user: what failed, and how to fix it. */
+/** An error response for the user. `message` states what failed, and `advice`, if present, how to fix it. */
 export type ErrorResponse = { readonly code: string; readonly message: string; readonly advice: string | null };
 
 /**
- * The maximum size of a message from the page. It is large enough for a Base64-encoded request of 100 MiB, the default
- * limit of brokers.
+ * The maximum size of a message from a client. It is large enough for a Base64-encoded Kafka request of 100 MiB, the
+ * default limit of brokers.
  */
 export const clientMessageBytesMax = 160 * 1024 * 1024;
 

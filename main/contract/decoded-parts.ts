@@ -3,8 +3,8 @@
 import type { DecodedView, MessageView } from './endpoints/messages.ts';
 
 /**
- * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding or decoding
- * failed. It is also null for a mere guess, such as eight bytes shown as a number.
+ * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding, if decoding
+ * failed, or if a non-JSON format was only guessed, such as eight bytes shown as a number.
  */
 export function decodedKeyAndValueText({ decoded }: Pick<MessageView, 'decoded'>): {
   key: string | null;

@@ -1,12 +1,12 @@
-// Types for the Drills screen and for a run's journal file, shared by the engine and the renderer. Every `atMs` is
-// measured from the start of the run on the machine's monotonic clock.
+// Types for drills (scripted failure scenarios) and their saved runs, shared by the engine and the renderer. Every
+// `atMs` is measured from the start of the run on the machine's monotonic clock.
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { RehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView } from './views.ts';
 
-/** A drill (a scripted failure scenario), as listed on the Drills screen. */
+/** A drill, as listed on the Drills screen. */
 export type DrillSummary = {
   readonly name: string;
   readonly title: string;
@@ -48,14 +48,17 @@ export type DrillStepRecord = {
   readonly brokerId: number | null;
 };
 
-/** `hold` (a wait for a fixed time) appears only in old recordings. */
+/**
+ * The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in runs saved by earlier
+ * Highwater versions.
+ */
 export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 
 export function isWaitStep({ kind }: DrillStepRecord): boolean {
   return kind === 'wait' || kind === 'hold';
 }
 
-/** Rates, latencies and lags since the previous sample. Samples are taken ten times per second. */
+/** The state of a drill's producers, groups and topics at one moment. Samples are taken ten times per second. */
 export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
@@ -205,7 +208,10 @@ export type GroupVerdict = {
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
-  /** The number of times that the group received an offset that it had received before. */
+  /**
+   * The number of redelivered records: those whose offset was not above the highest offset that the group had already
+   * read from that partition.
+   */
   readonly deliveredAgain: number;
   readonly maxLag: number;
   readonly maxLagAtMs: number | null;
@@ -229,20 +235,23 @@ export type LostRecord = {
 };
 
 /**
- * A record's final state: in the log once, more than once, or lost. `unknown` means that the record is not in the log
- * and the producer saw neither success nor failure.
+ * A record's final state:
+ * - `once`: it is in the log exactly once
+ * - `twice`: it is in the log two or more times
+ * - `lost`: it is not in the log, and its write was either acknowledged or definitely rejected
+ * - `unknown`: it is not in the log, and the producer never learned the outcome of the write
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 
 export type LedgerRecord = {
   readonly bucket: LedgerOutcome;
   /**
-   * The record's sequence number in the drill's producer. When a user's program is tested, it is the offset of the
+   * The record's sequence number in the drill's producer. For a read-process-write program, it is the offset of the
    * input record.
    */
   readonly number: number;
   readonly partition: string;
-  /** How the drill's producer sent the record. Null for a user program under test. */
+  /** How the drill's producer sent the record. Null for a read-process-write program. */
   readonly sending: {
     readonly sentMs: number;
     readonly endMs: number | null;
@@ -250,8 +259,8 @@ export type LedgerRecord = {
     readonly told: string;
   } | null;
   /**
-   * The offsets at which the record appears in the final log. For a user program under test, these are offsets in its
-   * output topic.
+   * The offsets at which the record appears in the final log. For a read-process-write program, these are offsets in
+   * its output topic.
    */
   readonly offsets: readonly number[];
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
@@ -323,8 +332,8 @@ export type DrillVerdict = {
   /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
   /**
-   * For each producer and user program, how many records were written once, duplicated or lost. Empty if the logs could
-   * not be read back. Absent in runs saved by earlier Highwater versions.
+   * For each producer and read-process-write program, how many records were written once, duplicated or lost. Empty if
+   * the logs could not be read back. Absent in runs saved by earlier Highwater versions.
    */
   readonly ledgers?: readonly Ledger[];
   /** Kafka guarantees that were violated during the run. */
@@ -366,7 +375,10 @@ export type DrillRunView = {
   readonly verdict: DrillVerdict | null;
 };
 
-/** An incremental update of a run. Its lists contain only what is new or changed since the previous push. */
+/**
+ * An incremental update of a run. `steps`, `samples` and `marks` contain only what is new or changed since the previous
+ * push.
+ */
 export type DrillProgress = {
   readonly runId: string;
   readonly drill: string;
@@ -380,8 +392,8 @@ export type DrillProgress = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];
   /**
-   * Set while a user is diagnosing an incident. During that time, `steps`, `drill` and `title` reveal nothing about the
-   * cause.
+   * Set while a user is diagnosing an incident exercise, a drill with a hidden cause. During that time, `steps`,
+   * `drill` and `title` reveal nothing about the cause.
    */
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */

@@ -46,7 +46,9 @@ export type Finding = {
   /** The effect on clients and data, in complete sentences. */
   readonly consequence: string;
   readonly affected: AffectedResources;
-  /** The evidence, with one line for each affected topic, group or broker. */
+  /**
+   * The evidence for the finding, as lines of text. Typically there is one line per affected topic, group or broker.
+   */
   readonly details: readonly string[];
   /** An outage that demonstrates the finding, or null if the finding is not about an outage. */
   readonly outage: { readonly brokers: readonly number[]; readonly rack: string | null } | null;
@@ -55,7 +57,7 @@ export type Finding = {
 
 export type AffectedResources = {
   readonly topics: readonly string[];
-  /** The affected partitions, as `topic-partition`. Empty if the finding is about topic settings. */
+  /** The affected partitions, as `topic-partition`. Empty if the finding does not concern specific partitions. */
   readonly partitions: readonly string[];
   readonly groups: readonly string[];
   readonly brokers: readonly number[];
@@ -74,7 +76,7 @@ export type Fix = {
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
-/** One step of a fix that a program can apply. */
+/** One step of a finding's fix, in a form that a program can apply. */
 export type FixAction =
   /** Applied with the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }

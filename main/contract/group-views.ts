@@ -1,4 +1,4 @@
-// Details for the Groups screen that are not part of the pushed cluster view.
+// Types for the Groups screen: group details that are not part of the pushed cluster view, and offset resets.
 
 export type GroupMemberDetail = {
   readonly memberId: string;
@@ -33,9 +33,9 @@ export type OffsetResetRow = {
   readonly after: number;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
-  /** Number of records that the reset skips. */
+  /** The number of offsets that the reset skips. */
   readonly skipped: number;
-  /** Number of records that will be consumed again. */
+  /** The number of offsets that will be consumed again. */
   readonly readAgain: number;
 };
 
@@ -43,7 +43,10 @@ export type OffsetResetPlan = {
   readonly rows: readonly OffsetResetRow[];
   readonly skipped: number;
   readonly readAgain: number;
-  /** Why Kafka would reject the offset reset now, or null if the reset would succeed. */
+  /**
+   * Why the group's offsets cannot be reset now, for example because it has active members. Null if the group's state
+   * allows a reset.
+   */
   readonly blocked: string | null;
 };
 

@@ -38,8 +38,8 @@ export class FetchSizePlanner {
   /**
    * Plans the byte limits of one round of fetches. `wanted` is the number of records to fetch from each partition.
    *
-   * The round may fetch up to `spareBytes` even if the wanted records need fewer bytes. Brokers return whole batches,
-   * so without this allowance a small read would get records from only a few partitions.
+   * Brokers return whole batches, so a tight total limit would give a small read records from only a few partitions.
+   * The total is therefore raised to `spareBytes`, as far as the speed of the link allows.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;

@@ -26,7 +26,10 @@ export type FetchedRecords = Pick<PartitionResponse, 'abortedTransactions' | 'la
 const leftoverLifetimeMs = 60_000;
 const leftoverBytesMax = 32 * 1_048_576;
 
-/** Returns the complete batches of a response that end before `untilOffset`. A response may end inside a batch. */
+/**
+ * Returns the complete batches of a response that end before `untilOffset`. A broker may cut off the last batch of a
+ * response, and such a partial batch is dropped.
+ */
 export function sliceCompleteBatches({ records }: Pick<PartitionResponse, 'records'>, untilOffset = Infinity): Buffer {
   if (records === null) return Buffer.alloc(0);
   const bytes = Buffer.isBuffer(records) ? records : Buffer.concat(records as Buffer[]);
@@ -57,8 +60,8 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
     if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
     if (batch.lastOffset >= offset) continue;
     start = batch.endPosition;
-    // When an abort marker is skipped, remove its transaction from the aborted list. Otherwise the transaction would
-    // never end, and the producer's later transactions would look aborted too.
+    // When skipping an abort marker, remove its transaction from the aborted list. Otherwise the next read would never
+    // see that transaction end, and would treat the producer's later transactions as aborted too.
     if (batch.isControl) {
       aborted = aborted.filter((each) => each.producerId !== batch.producerId || each.firstOffset > batch.lastOffset);
     }
@@ -71,10 +74,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
   return { ...fetched, records, abortedTransactions: aborted, bounds: null };
 }
 
-/**
- * Fetched batches that a read did not consume. They are returned only to a read that continues at exactly the same
- * offset, so a query that starts again fetches the current log.
- */
+/** Caches fetched batches that a read did not consume, for the next read that starts at the offset where it stopped. */
 export class LeftoverBatchCache {
   readonly #clock: Clock;
   /** The cached batches, oldest first. */

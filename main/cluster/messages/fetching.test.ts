@@ -121,7 +121,7 @@ test.each([
   { partitions: 50, batches: 8, batchRecords: 15, contributing: 50 },
   { partitions: 12, batches: 1, batchRecords: 500, contributing: 2 },
 ])(
-  'reading one page of messages fetches at most 2 MB from $partitions partitions with batches of $batchRecords KB',
+  'reading one page of messages fetches less than 2 MB from $partitions partitions with batches of $batchRecords KB',
   async (layout) => {
     const { readMany, received } = await setUp(layout);
     const { messages } = await readMany(200);
@@ -151,7 +151,7 @@ test.each([
   expect(received.bytes).toBeLessThan(megabyte);
 });
 
-test('a search on a slow link shrinks its fetches until they arrive in time', async () => {
+test('a search on a slow link reduces its fetch size until responses arrive quickly', async () => {
   const { client, clock, read } = await setUp({ batches: 100 });
   const bytesPerMs = 50;
   const tookMs: number[] = [];
@@ -251,7 +251,7 @@ test('slow reads from remote storage get more time', async () => {
   expect((await readMany(Infinity)).messages).toHaveLength(45);
 });
 
-test('a record that remote storage never returns is reported as unread, not as deleted', async () => {
+test('a record that remote storage never returns is reported as timed out, not as deleted', async () => {
   const { client, clock, handlers, settle, read } = await setUp({ batches: 1 });
   client.intercept = remoteStorage(clock, Infinity);
   const message = expect.stringContaining('remote storage') as string;

@@ -57,7 +57,7 @@ test.each([
   ['partition not in [1, 2] and key NOT contains "us" and value.absent not startsWith "a"', true],
   ['partition not in [1, 3]', false],
   ['value.größe == 3 and value.北京 == "yes"', true],
-  // A string is compared with the text form of the other value.
+  // Comparing a boolean with a string uses the boolean's text form.
   ['value.北京 == "true" or value.paid != "true" or value.paid == "yes" or value.paid != true', false],
   ['value.note is null and value.customer IS NOT NULL', true],
   ['timestamp >= "2023-11-01" and timestamp < "2023-12-01T00:00Z"', true],
@@ -142,6 +142,6 @@ test.each([
   'value.json == "2024-08-13T23:00Z" and value.text == "2024-08-13" and value.text < "2024-08-14"',
   'timestamp < value.at and timestamp == 1700000000000 and timestamp in ["2023-11-15"]',
   'value.seat.stock == 0 and exists(value.seat.stock) and not exists(value.seat.other)',
-])('evaluates to true on typed values in the Asia/Tokyo time zone: %s', (text) => {
+])('a filter on typed values evaluates to true in the Asia/Tokyo time zone: %s', (text) => {
   expect(compileFilter(text, 'Asia/Tokyo')({ ...scope, value: typed })).toBe(true);
 });

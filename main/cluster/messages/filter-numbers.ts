@@ -31,7 +31,8 @@ class RepeatingDecimal extends JsonNumber {
 const digitsMax = 1000;
 const magnitudeMax = 10n ** BigInt(digitsMax);
 /**
- * The minimum number of significant digits kept when a repeating decimal is too precise to be calculated with doubles.
+ * The minimum number of significant digits that are kept of a repeating decimal whose numerator or denominator is too
+ * large for a double.
  */
 const roundedDigits = 20;
 
@@ -44,8 +45,8 @@ const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => n
 };
 
 /**
- * Applies an arithmetic operator without rounding errors. NaN, infinities and division by zero follow IEEE 754. Throws
- * if an operand or the result has too many digits.
+ * Applies an arithmetic operator using exact fractions. NaN, infinities and division by zero follow IEEE 754. Throws if
+ * an operand or the result has too many digits.
  */
 export function calculateExactly(operator: ArithmeticOperator, a: Numeric, b: Numeric): Numeric {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a) && Number.isSafeInteger(b)) {

@@ -1,5 +1,5 @@
-// Compares the times and durations in filter expressions. A comparison that has no meaning throws, so that the record
-// is counted as failed instead of being silently left out. Pure.
+// Compares the times and durations in filter expressions. Comparing a time with an invalid date, for example, throws an
+// error, so that the record is counted as failed instead of being silently left out. Pure.
 
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';

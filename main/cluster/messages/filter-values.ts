@@ -28,7 +28,10 @@ export const filterFunctions: Readonly<Record<string, (value: unknown) => unknow
   lower: (value) => (isPresent(value) ? textOf(value).toLowerCase() : null),
 };
 
-/** A missing value equals only null or another missing value. A number or boolean equals a string that spells it. */
+/**
+ * Implements `==`. A missing value equals only null or another missing value. A number or boolean equals its text form,
+ * so `17 == "17"` is true.
+ */
 export function areValuesEqual(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string') return a === b;
   if (!isPresent(a) || !isPresent(b)) return !isPresent(a) && !isPresent(b);
@@ -54,8 +57,8 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
  * Whether `date` is before the start of `period`, which is a year or month such as "2026" or "2026-01". Returns null
  * for other operands.
  *
- * The operands are compared as strings, so even "2026-01-01" sorts after "2026-01". This gives the right result for
- * `date < period` and `date >= period`, but would not for the other operators.
+ * Use it only for `date < period` and `date >= period`. It compares strings, so it cannot tell a date inside the period
+ * from a date after it.
  */
 function isBefore(date: unknown, period: unknown): boolean | null {
   if (!(date instanceof TimeValue) || typeof period !== 'string') return null;

@@ -46,8 +46,8 @@ export function summarizeImport(
 }
 
 /**
- * Returns the error with which all records failed, or null if there is no such error. An error that individual records
- * can cause does not count, because later chunks of the import may still succeed.
+ * Returns the error with which all records failed, or null if there is none. Errors that a single bad record can cause
+ * are ignored, because later chunks of the import may still succeed.
  */
 function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;

@@ -6,7 +6,7 @@ test.each([
   ['nothing, if the filter rejects every record', { failed: 0, undecoded: [] }, 3],
   ['the whole topic, if the filter fails on a record', { failed: 1, undecoded: [] }, 0],
   ['the whole topic, if a record is not decoded', { failed: 0, undecoded: [{ reason: 'no schema', count: 1 }] }, 0],
-])('if a search finds no match, findRangeOfLastRecords returns a range that covers %s', async (_, failures, offset) => {
+])('if no record matches, findRangeOfLastRecords returns a range that covers %s', async (_, failures, offset) => {
   const handlers = {
     'messages.positions': () => ({
       positions: [{ partition: 0, offset: 0 }],

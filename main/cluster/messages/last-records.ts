@@ -40,9 +40,10 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // Check whether this partition must be scanned further back. That is the case if the scan covered the full
-      // `offsets` limit, found fewer than `count` matches, and even the oldest match is in `newest`. Earlier records
-      // might then belong in `newest` too.
+      // A partition must be scanned further back only if all three conditions hold:
+      // - its scanned range was `offsets` long
+      // - it had fewer than `count` matches
+      // - its oldest match, if it has one, is among the newest records overall
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });

@@ -1,10 +1,10 @@
 // Scans a topic for the latest value of each key, one range of offsets per request. The client accumulates the results
-// and repeats the request until every partition is at its end. Only matching keys are kept, so memory use does not grow
-// with the topic's total number of keys.
+// and repeats the request until every partition is at its end. It keeps only the keys that match the filter, so its
+// memory use does not grow with the topic's total number of keys.
 //
-// Each request reads its range twice. The first pass ignores the filter and finds the last record of each key. The
-// second pass applies the filter to those records only, so that a filter never matches an outdated value. Both passes
-// use read_committed to skip aborted records.
+// Each request reads its range twice. The first pass ignores the filter and finds the last record of each key in the
+// range. The second pass applies the filter to those records only. Both passes use read_committed to skip aborted
+// records.
 
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
@@ -35,7 +35,7 @@ export async function readLatestValues(
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
-  /** Maps partition and offset to the key id, for each record that holds the latest value of its key. */
+  /** For each partition, maps the offset of a key's last record in the range to the key id. Tombstones are omitted. */
   const candidates = new Map<number, Map<number, string>>();
   const starts = new Map<number, number>();
   for (const [keyId, { partition, offset, isTombstone }] of lastRecords) {
@@ -57,8 +57,8 @@ export async function readLatestValues(
   const gaps = [...firstPass.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // The filtering pass may have stopped before the end of the range. Return the positions at which it stopped, so that
-  // the next request reads the remaining records. If it stopped at the key limit, skip the rest of the range instead.
+  // The second pass may have stopped before the end of the range, and the next request then continues from there.
+  // However, if it stopped because it reached the key limit, the rest of the range is skipped.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),

@@ -31,7 +31,7 @@ export type LeaderFetchRequest = {
 export type FetchOutcome = { readonly partition: number } & (
   | { readonly kind: 'records'; readonly fetched: FetchedRecords }
   | { readonly kind: 'out-of-range'; readonly bounds: PartitionBounds }
-  /** The broker withheld the records because of a quota. */
+  /** The partition was not fetched, because the broker is throttling this client. */
   | { readonly kind: 'throttled'; readonly leader: number }
   | { readonly kind: 'failed'; readonly errorCode: number; readonly message: string }
 );
@@ -42,8 +42,8 @@ export function unreachableLeaderOutcome(partition: number): FetchOutcome {
 }
 
 /**
- * Sends one Fetch request to a leader and returns one outcome per requested partition. Errors are returned as `failed`
- * outcomes instead of being thrown.
+ * Fetches from one leader and returns one outcome per requested partition. Errors are returned as `failed` outcomes
+ * instead of being thrown. No request is sent while the broker throttles this client.
  */
 export async function fetchFromLeader(
   client: ClusterClient,
@@ -147,8 +147,9 @@ export async function fetchWithTransactions(
     const second = byPartition.get(outcome.partition);
     if (second?.kind !== 'records' || outcome.kind !== 'records') return second ?? outcome;
     const { abortedTransactions, lastStableOffset } = second.fetched;
-    // Drop the batches that the read_committed fetch did not reach, unless it reached the last stable offset. Its list
-    // of aborted transactions does not cover them, so aborted batches would look committed.
+    // The list of aborted transactions covers only the batches that the read_committed fetch returned. If that fetch
+    // stopped before the last stable offset, drop the later batches, because aborted ones among them would look
+    // committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, offsetAfterLastBatch(second.fetched.records));
     const records = sliceCompleteBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);

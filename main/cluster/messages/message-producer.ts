@@ -1,8 +1,9 @@
-// Produces records that were entered by the user, imported or copied. Their bytes are written unchanged.
+// Produces records, for example ones that were entered by the user, imported or copied. Their bytes are written
+// unchanged.
 //
-// If the broker rejects a batch because of individual records, the batch is resent without those records, so every
-// record gets its own result. Bulk writes create no duplicates: a batch whose response was lost is retried only with
-// the same producer id and sequence number.
+// In a bulk write, every record gets its own result: if the broker rejects a batch because of individual records, the
+// batch is resent without them. To avoid duplicates, a batch whose response was lost is retried only with the same
+// producer id and sequence number.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { encodeHeaderName } from '../../core/header-name.ts';
@@ -65,7 +66,7 @@ type RecordErrorMessages = ReadonlyMap<number, string | null>;
 type IndexedRecord = { readonly index: number; readonly record: NewRecord };
 
 type ProduceAttempt =
-  /** The request completed. `response` is null with acks=0. */
+  /** The broker responded or, with acks=0, the request was sent. In the latter case `response` is null. */
   | { readonly kind: 'completed'; readonly response: ProduceResponse | null }
   /** The request was sent but no response arrived. Only the log shows whether the batch was written. */
   | { readonly kind: 'lost' }
@@ -203,7 +204,8 @@ export class MessageProducer {
         if (identity !== null && (isUnknown || isProducerIdUnknown)) identity.isRetired = true;
         if (isUnknown) throw unknownOutcomeError(code, topic, partition);
         if (attempt.kind === 'unsent') throw notSentError(attempt.reason, { topic, partition, leader });
-        // The broker no longer knows the producer id and has not appended this batch, so resend it without an id.
+        // The broker rejected the producer id or sequence number and did not append this batch, so resend it without a
+        // producer id.
         if (isProducerIdUnknown) return this.#send({ ...destination, identity: null }, list);
         if (destination.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
           const baseOffset = await this.#send({ ...destination, compression: 'none' }, list);

@@ -80,14 +80,20 @@ const everyRecord: RecordSelector = {
   collected: () => undefined,
 };
 
-/** A read returns after this time with whatever it has found, so that the screen can show progress. */
+/**
+ * The time after which a read normally returns whatever it has found, so that the screen can show progress. A read that
+ * is waiting for new records or for a stalled broker can take longer.
+ */
 const readBudgetMs = 700;
 /**
- * The maximum wait time of a Fetch request. It is short because later requests on the same connection queue behind the
- * fetch.
+ * The `maxWaitMs` of a Fetch request that waits for new records. It is short because later requests on the same
+ * connection queue behind the fetch.
  */
 const fetchWaitMs = 250;
-/** The minimum pause before fetching again when every partition is throttled or withholds its records. */
+/**
+ * The minimum pause before fetching again when every requested partition is stalled (throttled, or returning no records
+ * although it has some).
+ */
 const stallRetryMs = 50;
 
 type ReadState = {
@@ -230,8 +236,8 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. At first,
-    // every partition gets a share. Once `spareBytes` is used up, only the partitions that returned records do.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. While
+    // `spareBytes` lasts, all requested partitions count. After that, only the partitions that returned records count.
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
@@ -265,8 +271,7 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
   let matched = 0;
   for (const batch of iterateBatches(response.records)) {
     if (batch.lastOffset < position) continue;
-    // Call `stateOf` for every batch in offset order, including control batches, because their markers end
-    // transactions.
+    // Call `stateOf` for control batches too, because their markers end transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
     if (input.isolation === 'read_committed' && state === 'aborted' && !batch.isControl) {
       readState.positions.set(partition, batch.nextOffset);

@@ -57,8 +57,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Do not let the search stop at the requested number of matches. `isCandidate` discards some matches
-            // afterwards, so too few would remain.
+            // Raise the limit on matches to `scanMax`. The search does not know which matches `isCandidate` will
+            // reject, so it would otherwise stop too early.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -109,9 +109,9 @@ export class MessageSearch {
   }
 
   /**
-   * Returns the matching records at the read_committed isolation level, undecoded. `unfiltered` counts the records that
-   * were left out because the expression threw or they could not be decoded. Throws FilterError if the expression is
-   * invalid.
+   * Returns the matching records at the read_committed isolation level, undecoded. The result's `unfiltered` is the
+   * number of records that were left out because the filter could not be evaluated on them. Throws FilterError if the
+   * expression is invalid.
    */
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
@@ -166,8 +166,8 @@ class Search implements RecordSelector {
   readonly #decoder: RecordDecoder;
   #verdicts: MatchVerdictsByPartition = new Map();
   /**
-   * Collected records that have not been decoded yet. Each keeps its whole fetch response in memory until it is
-   * decoded.
+   * Collected records that have not been decoded yet. They are decoded before each round is examined, because a record
+   * can keep its whole fetch response in memory.
    */
   readonly #pending = new Map<RawMessageView, StoredRecord>();
   readonly #decoded = new Map<RawMessageView, MessageView['decoded']>();

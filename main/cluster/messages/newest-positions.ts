@@ -1,5 +1,5 @@
-// Finds where the newest records of a topic begin, across all partitions. It searches by timestamp, because the tail of
-// a busy partition is more recent than that of a quiet one. The search takes a few ListOffsets requests.
+// Finds where the newest records of a topic begin, across all partitions. It searches by timestamp with ListOffsets
+// requests, because taking equally many offsets from each partition would favor the old records of quiet partitions.
 
 import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
 
@@ -21,7 +21,7 @@ const aheadMsMax = 3_600_000;
 
 /**
  * Returns a start offset for each partition, such that reading from there includes the topic's newest `count` offsets.
- * The range is rarely more than twice that size. A topic with fewer offsets is included completely.
+ * The search tries to keep the total range below twice that size. A topic with fewer offsets is included completely.
  */
 export async function findNewestRecordPositions(
   count: number,

@@ -90,7 +90,7 @@ test('records are reported as definitely not written when the leader refuses con
   }
 });
 
-test('a message that was sent without a response is reported as possibly written', async () => {
+test('a message whose Produce request gets no response is reported as possibly written', async () => {
   const { world, leaderPort, client, messages } = await clusterWithBlockableLeader(2);
   world.network.onData = (from, to, bytes) => {
     if (from !== clientNode || bytes.length < 6 || bytes.readInt16BE(apiKeyOffset) !== produceApi.key) return;

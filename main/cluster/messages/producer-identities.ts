@@ -13,8 +13,8 @@ export class ProducerIdentity {
   readonly producerEpoch: number;
   readonly #next = new Map<string, number>();
   /**
-   * True if this producer id must not be used again. That happens when a broker no longer knows the id, or when a batch
-   * has an unknown outcome, which makes the next sequence number unknown too.
+   * True if this producer id must not be used again. That happens when a broker rejects the id or its sequence number,
+   * or when a batch has an unknown outcome, which makes the next sequence number unknown too.
    */
   isRetired = false;
 

@@ -1,5 +1,5 @@
-// Resolves the positions of a read to offsets. The end is fixed when the read starts, so that a read of a busy topic
-// finishes.
+// Resolves the start and end of a read, such as "oldest" or a timestamp, to offsets. The end is fixed when the read
+// starts, so that a read of a busy topic finishes.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClusterError } from '../cluster-error.ts';

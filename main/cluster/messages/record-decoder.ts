@@ -1,5 +1,5 @@
 // Decodes the keys and values of one topic with the user's decoder choices and the registry schemas looked up so far.
-// Searching and displaying both go through it, so a search sees exactly what the list shows. Pure.
+// Searching and displaying both use it, so a search finds the text that the message list shows. Pure.
 
 import type { DecodedView, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
@@ -188,7 +188,10 @@ export class RecordDecoder {
     return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
   }
 
-  /** Returns the result of the registry lookup for a schema, or null if the schema has not been looked up. */
+  /**
+   * Returns the result of the registry lookup for a schema, or else the fallback result in `others`. Returns null if
+   * the schema still needs a lookup.
+   */
   lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;

@@ -22,8 +22,8 @@ export type FetchState = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * A round may fetch this many bytes even if the wanted records need fewer, which lets a small read get batches from
-   * many partitions. It decreases by every byte that is fetched.
+   * A budget of extra bytes for this read. While it lasts, a round may fetch more than the wanted records need, so that
+   * a small read gets batches from many partitions. Every fetched byte is subtracted from it.
    */
   spareBytes: number;
   /**
@@ -32,8 +32,8 @@ export type FetchState = {
    */
   readonly starved: Set<number>;
   /**
-   * The `maxWaitMs` of a fetch that includes a starved partition. It gives the broker time to read from remote storage,
-   * and is zero until a partition starves.
+   * The minimum `maxWaitMs` of a fetch that includes a partition in `starved`. It gives the broker time to read from
+   * remote storage, and is zero until the first partition is starved.
    */
   remoteWaitMs: number;
 };
@@ -110,8 +110,9 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // Put starved partitions at the front of the request. Only the first partition is sure to get a batch that exceeds
-    // the byte limit. Before Kafka 4.2, it is also the only one that is read from remote storage.
+    // Put starved partitions (those with unread records that returned none) at the front of the request. Only the first
+    // partition is sure to get a batch that exceeds the byte limit. Before Kafka 4.2, it is also the only one that is
+    // read from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -160,8 +161,8 @@ export class RecordFetcher {
 }
 
 /**
- * Updates `run.starved`, the partitions that have unread records but returned none. If the whole response is empty, a
- * read from remote storage (KIP-405) probably timed out, so the wait time of the next fetch is doubled.
+ * Updates `run.starved`, the partitions that have unread records but returned none. If there is such a partition and
+ * the whole response is empty, a read from remote storage (KIP-405) probably timed out, so the next fetch waits longer.
  */
 function noteStarved(run: FetchState, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];

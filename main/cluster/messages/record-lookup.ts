@@ -24,7 +24,7 @@ export type FoundRecord = {
 
 /** The number of fetch attempts. A failed fetch is retried once, because the leader may have changed. */
 const attemptsMax = 2;
-/** Two records are fetched with one request if they are at most this many offsets apart. */
+/** A fetch is sized to also cover the next requested record if that record is at most this many offsets ahead. */
 const neighborOffsetsMax = 8;
 const heldBytesMax = 32 * 1_048_576;
 const retryMs = 50;
@@ -34,15 +34,15 @@ export class RecordLookup {
   readonly #clock: Clock;
   readonly #topic: string;
   /**
-   * A separate fetcher for this lookup. The message reader's fetcher caches batches, and could return records that have
-   * since been deleted.
+   * This lookup has its own fetcher, because the message reader's fetcher may have cached records that have since been
+   * deleted.
    */
   readonly #fetcher: RecordFetcher;
   /** The offsets that have not been looked up yet, in ascending order, by partition. */
   readonly #offsets = new Map<number, Set<number>>();
   /**
-   * The requested records that have been fetched so far. One Fetch response often contains several of them, so later
-   * calls to `find` need no request.
+   * A cache of the requested records that have been fetched. One Fetch response often contains several of them, so
+   * later calls to `find` need no request.
    */
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;

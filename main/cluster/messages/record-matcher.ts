@@ -17,7 +17,7 @@ const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
 /**
- * The worker thread is terminated if a request exceeds `workerBudgetMs` by this much, which means that the filter is
+ * The worker thread is terminated if a request exceeds `workerBudgetMs` by this much. The filter is then assumed to be
  * stuck on one record.
  */
 const recordTimeoutMs = 5000;
@@ -43,7 +43,8 @@ export class RecordMatcher {
 
   /**
    * Matches the records in the given batches, in offset order, until the time budget runs out. At least one record is
-   * examined, unless its schema must be looked up first. Throws ClusterError if a single record takes too long.
+   * examined, unless its schema must be looked up first. Throws ClusterError if the worker thread takes too long for a
+   * single record.
    */
   async match(request: Omit<MatchRequest, 'id' | 'budgetMs'>): Promise<MatchResult> {
     const id = ++this.#lastRequestId;

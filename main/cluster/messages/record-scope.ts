@@ -1,4 +1,5 @@
-// Exposes a record to text search and filter expressions. Keys and values are decoded on first use and cached. Pure.
+// Exposes a record to text search and filter expressions. A filter decodes the key or value on first use, and reuses
+// the result. Pure.
 
 import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';

@@ -76,7 +76,10 @@ export class SchemaCache {
     return { key: schemasOf('key'), value: schemasOf('value') };
   }
 
-  /** Looks up every missing schema and stores the result in `table`. A failed lookup is stored too. */
+  /**
+   * Looks up the missing schemas and stores the results, including failures, in `table`. After many failed or unknown
+   * lookups, it sets a fallback result for the remaining schemas instead.
+   */
   async resolve(topic: string, table: SchemaTable, missing: MissingSchemas): Promise<void> {
     await Promise.all(
       recordParts.map((part) => this.#resolvePart(`${topic}-${part}`, table[part], [...missing[part]])),
@@ -99,8 +102,8 @@ export class SchemaCache {
         }),
       );
       const unknown = [...schemas.known.values()].filter(({ status }) => status === 'unknown');
-      // If all concurrent lookups fail, assume that the registry is down and skip the remaining ones, which would wait
-      // for the same timeout.
+      // If a full batch of concurrent lookups fails, assume that the registry is down and skip the remaining ones,
+      // which would wait for the same timeout.
       const isDown = results.length === concurrentLookupsMax && results.every(({ status }) => status === 'failed');
       if (isDown)
         schemas.others = { status: 'failed', reason: 'its schema was not looked up after other lookups failed' };

@@ -1,4 +1,5 @@
-// Matches records in order until a time budget runs out. Runs in the worker (judge-thread.ts) or on the calling thread.
+// Matches records in order until a time budget runs out. Runs in the worker thread (judge-thread.ts) or on the main
+// thread.
 
 import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
@@ -27,11 +28,13 @@ export type MatchRequest = MatchQuery & {
 };
 
 type PartitionVerdicts = {
-  /** All records before this offset were examined. */
+  /**
+   * The offset at which matching stopped. The records from `fromOffset` up to this offset (exclusive) were examined.
+   */
   endOffset: number;
   /**
-   * The outcome of each examined record, by offset. To keep the worker's response small, ordinary non-matching records
-   * are omitted.
+   * The outcome of each examined record, by offset. To keep the worker's response small, records that did not match and
+   * caused no error are omitted.
    */
   readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
 };

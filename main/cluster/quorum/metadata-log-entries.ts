@@ -26,8 +26,8 @@ export class MetadataLogDecoder {
   }
 
   /**
-   * Calls `visit` for each record from `fromOffset` on, except NoOpRecords. Stops at the first batch that reaches
-   * `endOffset`, and returns the next offset to read.
+   * Calls `visit` for each record from `fromOffset` on, except NoOpRecords. Stops before the first batch that is not
+   * entirely below `endOffset`, and returns the next offset to read.
    */
   read(bytes: Buffer, fromOffset: number, endOffset: number, visit: (entry: MetadataLogEntry) => void): number {
     let next = fromOffset;
@@ -95,7 +95,7 @@ function applyPartitionRecord(
   const isElection = leader !== noLeaderChange;
   return {
     leader: isElection ? leader : known.leader,
-    // Every record that sets a leader increments the leader epoch.
+    // A PartitionChangeRecord that sets a leader increments the leader epoch. An unknown epoch (−1) stays unknown.
     leaderEpoch: isElection && known.leaderEpoch >= 0 ? known.leaderEpoch + 1 : known.leaderEpoch,
     isr: isr ?? known.isr,
   };

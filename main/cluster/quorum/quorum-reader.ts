@@ -1,5 +1,5 @@
 // Describes the metadata quorum, and reads the metadata log from the leader's controller listener without being a
-// replica. Entries are cached, so refreshing the screen needs only one small fetch.
+// replica. Entries are cached, so a refresh of the screen fetches only the new ones.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { MetadataLogEntry, MetadataLogPage, QuorumDescription } from '../../contract/quorum-views.ts';
@@ -117,7 +117,8 @@ export class QuorumReader {
       throw new ClusterError(errorName(errorCode), `the metadata log cannot be read: ${errorName(errorCode)}`);
     }
     this.#logStartOffset = fetched.logStartOffset;
-    // The requested offset has been replaced by a snapshot, so continue from the snapshot's end.
+    // If the response names a snapshot, the requested offset is no longer in the log, so continue from the snapshot's
+    // end.
     const { snapshotId } = fetched;
     if (snapshotId.endOffset >= 0) return { offset: snapshotId.endOffset, epoch: snapshotId.epoch };
     const next = this.#decoder.read(fetched.records ?? Buffer.alloc(0), position.offset, this.#highWatermark, (entry) =>

@@ -1,5 +1,5 @@
-// Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. Brokers stop
-// reporting after a minute, so the monitor renews its command while there are subscribers.
+// Stores the Kafka requests that brokers report, pushes them to subscribers, and decodes a request on demand. Brokers
+// report requests only for a limited time (a lease), which the monitor keeps renewing while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -27,8 +27,8 @@ export type RequestMonitorOptions = {
   readonly clock: Clock;
   readonly audience: () => RequestSubscriptions;
   /**
-   * Makes all brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0 stops
-   * reporting.
+   * Makes the brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0 stops
+   * reporting. `brokers` selects whether inter-broker requests are included.
    */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
@@ -40,13 +40,13 @@ const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
 /**
  * How long brokers report requests without a renewal. It must outlast a stall of this process on an overloaded machine,
- * because the probe would misjudge a program whose requests it missed.
+ * because `highwater probe` would misjudge a user's program if it missed some of its requests.
  */
 const leaseMs = 60_000;
-/** Limit on the total size of all stored frames, in Base64 characters. */
+/** Limit on the total size of the stored requests and responses, in Base64 characters. */
 const storedCharactersMax = 32 * 1024 * 1024;
 const recentMax = 2000;
-/** When a request fails, this many of the newest requests are searched for its retry. */
+/** When a Produce request fails, this many of the newest requests are searched for its retry. */
 const retrySearchMax = 500;
 
 type Stored = {
@@ -155,8 +155,9 @@ export class RequestMonitor {
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
-    // Read the monotonic clock first. A pause between the two readings then makes the request look later than it was,
-    // never earlier, so the probe cannot mistake a commit for one that preceded its result.
+    // Read the monotonic clock before the wall clock. A pause between the two readings then makes the request look
+    // later than it was, never earlier. `highwater probe` relies on this when it checks whether a program committed an
+    // offset before writing its result.
     const ageMs = clock.monotonicMs() - report.receivedMs;
     const wallMs = clock.wallMs() - ageMs;
     const view: RequestView = {

@@ -11,8 +11,8 @@ export class RequestRetryLinker {
   readonly #failed = new Map<string, Failed>();
 
   /**
-   * Returns the id of the failed request that a new request repeats, or null. Each fingerprint of a failed request is
-   * matched only once.
+   * Returns the id of the failed request that a new request repeats, or null. A fingerprint identifies request content,
+   * such as one batch, and each fingerprint of a failed request is matched only once.
    */
   retryOf(client: string, fingerprints: readonly string[], atMs: number): number | null {
     for (const each of fingerprints) {

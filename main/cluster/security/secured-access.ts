@@ -7,15 +7,15 @@ export type ClientAuth = 'none' | 'requested' | 'required';
 
 /** The settings of the secured listener. They are stored in `cluster.json`, which only its owner can read. */
 export type SecuredAccess = {
-  /** Passwords of the users given on the command line, by user name. If absent, the listener does not use SASL. */
+  /** The passwords of the SASL users, by user name. If absent, the listener does not use SASL. */
   readonly users?: Readonly<Record<string, string>> | undefined;
   /**
-   * The TLS settings. If absent, traffic is not encrypted. An omitted `clientAuth` keeps the stored value, or is `none`
-   * for a new cluster.
+   * The TLS settings. If absent, traffic is not encrypted. An omitted `clientAuth` keeps the stored value, if there is
+   * one.
    */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
   /**
-   * If set, connections between nodes (brokers and controllers) use the same security protocol as client connections.
+   * If set, connections between nodes (brokers and controllers) use the secured listener's security protocol.
    * `password` is generated once and shared by all nodes.
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
@@ -62,8 +62,8 @@ export function mergeSecuredAccess(
 export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: string };
 
 /**
- * Returns the default broker properties for the secured listener, which --config can override. `configs` are the user's
- * properties. `others` names additional listeners that use the same security protocol.
+ * Returns the default broker properties for the secured listener, which --config can override. `configs` are the
+ * properties given with --config. `others` names additional listeners that use the same security protocol.
  */
 export function securedListenerDefaults(
   secured: SecuredAccess | undefined,

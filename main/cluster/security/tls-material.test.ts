@@ -53,7 +53,7 @@ test('an existing ca.pem is reported as a conflicting file', () => {
 test.each([
   ['they are about to expire', 380],
   ['the CA is replaced', 3640],
-])('the certificates of named clients are renewed when %s, but foreign files are kept', async (_, days) => {
+])('client certificates from this CA are renewed when %s, and those from another CA are kept', async (_, days) => {
   const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/tls');
   const read = (file: string) => Buffer.from(disk.readFile(file)).toString();

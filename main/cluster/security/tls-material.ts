@@ -47,10 +47,7 @@ const dayMs = 86_400_000;
 const authorityDays = 3650;
 /** The lifetime of a broker or client certificate. Browsers and Apple platforms accept at most 398 days. */
 const certificateDays = 397;
-/**
- * A broker certificate that expires within this many days is reported by `highwater status` and renewed at the next
- * start.
- */
+/** A generated certificate that expires within this many days is renewed at the next start of the cluster. */
 export const certificateRenewalDays = 30;
 /** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
@@ -69,17 +66,19 @@ export type CertificateSetupOptions = {
 
 export type CertificateSetupResult = {
   /**
-   * `made` means that a new CA and new certificates were created, `renewed` that the existing CA issued new
-   * certificates, and `kept` that nothing had to change.
+   * The possible outcomes are:
+   * - `made`: a new CA and new certificates were created
+   * - `renewed`: the existing CA issued new certificates
+   * - `kept`: nothing had to change
    */
   readonly outcome: 'made' | 'renewed' | 'kept';
   readonly brokerEndsMs: number;
 };
 
 /**
- * Creates or renews the certificates of the brokers and the default client if they are missing or about to expire, and
- * renews the other client certificates that the CA has issued. An existing CA is kept unless it is about to expire too,
- * so that clients need no new trust store.
+ * Creates missing certificates and renews those that are about to expire. The broker certificate is also renewed if it
+ * lacks one of `options.hosts`. An existing CA is kept unless it is about to expire too, so that clients need no new
+ * trust store.
  */
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
@@ -93,7 +92,8 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   if (expiresSoon(directory.authorityFile)) {
     return await createCertificates({ ...options, clients: [...(options.clients ?? []), ...namedClients] });
   }
-  // The cluster does not need the named clients' certificates, so a missing CA key must not prevent its start.
+  // If the CA key is missing, skip renewing the additional clients' certificates instead of failing. The cluster does
+  // not need them to start.
   const renewedClients = disk.exists(directory.authorityKeyFile)
     ? namedClients.filter((name) => expiresSoon(directory.clientFile(name)))
     : [];

@@ -27,7 +27,7 @@ const timeoutMs = 30_000;
  * controller.quorum.fetch.timeout.ms. Healthy voters fetch at least twice per second.
  */
 const caughtUpWithinMs = 2000;
-/** The errors of DescribeQuorum when brokers respond but the quorum has no leader. */
+/** The error codes of DescribeQuorum that are taken to mean that the quorum has no reachable leader. */
 const leaderlessErrors: ReadonlySet<string> = new Set([
   'CONTROLLER_UNREACHABLE',
   'CLUSTER_UNREACHABLE',
@@ -83,8 +83,8 @@ async function readSettings(
   const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
   const subject = `broker ${id}`;
   const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
-    // This is the first request to each broker. If it times out, mark the broker as unresponsive, so that later
-    // requests to it fail immediately instead of each waiting for a timeout.
+    // This is the first request that is addressed to a specific broker. If it times out, mark the broker as
+    // unresponsive, so that later requests to it fail immediately instead of each waiting for a timeout.
     if (error instanceof NetworkError && error.code === 'timeout') client.setUnresponsive(id, true);
     throw error;
   });

@@ -118,8 +118,8 @@ async function readGroupOffsets(
 }
 
 /**
- * Adds an entry to `gaps` if the list of groups may be incomplete. Without Describe permission on the cluster,
- * ListGroups returns only the groups that the user may describe, and reports no error.
+ * Adds an entry to `gaps` if ACLs may hide groups from the user. Without Describe permission on the cluster, ListGroups
+ * returns only the groups that the user may describe, and reports no error.
  */
 export async function detectHiddenGroups(client: ClusterClient, gaps: ShapeGaps): Promise<void> {
   // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.

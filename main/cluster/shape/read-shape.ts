@@ -1,8 +1,8 @@
-// Reads a cluster's brokers, topics and groups into a ClusterShape. All requests are read-only and batched: their
-// number depends mainly on the number of brokers, and grows by only a few per thousand topics, partitions or groups.
+// Reads a cluster's brokers, topics and groups into a ClusterShape, a snapshot of the state that a Kafka client can
+// see. The requests are read-only, and are batched so that large clusters need few of them.
 //
-// Only the first Metadata request must succeed. After any other failure, the missing values are null, and the shape's
-// `gaps` lists the missing data and the reasons.
+// Only the first Metadata request must succeed. After any other failure, the affected data is null or omitted, and the
+// snapshot's `gaps` lists what is missing and why.
 
 import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -25,7 +25,10 @@ const sampledParts: ReadonlySet<ShapePart> = new Set(['offsets', 'group-members'
 
 export type ClusterSnapshot = {
   readonly shape: ClusterShape;
-  /** The size of every replica in each log directory, by broker id. The shape holds only totals. */
+  /**
+   * The size of every replica in each log directory, by broker id. `shape` does not include the sizes of individual
+   * replicas.
+   */
   readonly logDirs: ReadonlyMap<number, readonly LogDirContents[]>;
 };
 

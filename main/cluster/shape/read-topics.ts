@@ -40,7 +40,10 @@ type Described = DescribeTopicPartitionsResponse['topics'][number]['partitions']
 type TopicSettings = Pick<ShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
 type Move = NonNullable<ShapePartition['move']>;
 
-/** Returns the topics sorted by name, without offsets and sizes. `canListMoves` is false if no controller responds. */
+/**
+ * Returns the topics sorted by name, without offsets and sizes. Pass false for `canListMoves` if no controller
+ * responds, so that reassignments are not requested.
+ */
 export async function readTopics(
   client: ClusterClient,
   metadata: MetadataResponse,

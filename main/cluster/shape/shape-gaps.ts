@@ -1,4 +1,5 @@
-// Collects the parts of a cluster that could not be read, with one entry for each combination of part and reason.
+// Collects the kinds of cluster data that could not be read, such as topic settings or group offsets. There is one
+// entry for each combination of kind (`part`) and reason.
 
 import type { ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';

@@ -1,4 +1,5 @@
-// Deletes temporary clusters whose supervisor was killed. This runs whenever an ephemeral cluster starts.
+// Deletes ephemeral clusters that a killed supervisor left in the system's temporary directory. This runs whenever an
+// ephemeral cluster starts.
 
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +17,8 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // Skip a directory without a lock file, because another process has just created it and is about to use it.
+      // Skip a directory that Highwater did not create for an ephemeral cluster. Also skip one without a lock file,
+      // because another process may have just created it.
       if (!disk.exists(`${path}/highwater/lock`) || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });

@@ -1,7 +1,7 @@
-// Starts, watches and signals one broker process, without knowing what the broker does.
+// Starts, monitors and signals one broker process, without knowing what the broker does.
 //
 // A process normally goes from `starting` to `running`, and after a shutdown request through `stopping` to `stopped`.
-// SIGSTOP makes it `paused` until SIGCONT. It can also end as `killed` or `crashed`.
+// It is `paused` between SIGSTOP and SIGCONT. It can also end as `killed` or `crashed`.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { ChildProcess, ExitStatus, Processes } from '../../runtime/processes.ts';
@@ -83,7 +83,10 @@ export class BrokerProcess {
     return this.#child.signal('SIGCONT');
   }
 
-  /** Sends a command to the process. Returns false if the process has exited or is paused. */
+  /**
+   * Sends a command to the process. Returns false if the process cannot act on it now, for example because it has
+   * exited or is paused. A paused process still receives the command when it resumes.
+   */
   send(command: BrokerCommand): boolean {
     return this.#child.send(command) && this.isAlive && this.#state !== 'paused';
   }

@@ -1,5 +1,5 @@
-// The operations that a user, drill or test can perform on a cluster from outside. The supervisor implements them for
-// real processes, and a simulated cluster can implement the same interface.
+// The operations that a user, test or drill (a scripted failure scenario) can perform on a cluster from outside. The
+// supervisor implements them for real processes, and a simulated cluster can implement the same interface.
 
 import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 

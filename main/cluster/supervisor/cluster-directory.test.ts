@@ -94,7 +94,7 @@ test('abandon() removes a newly created directory but keeps one that holds a clu
   }
 });
 
-test('releasing an ephemeral cluster keeps certificates that existed before it', async () => {
+test('releasing an ephemeral cluster keeps the certificates that were already in its directory', async () => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();

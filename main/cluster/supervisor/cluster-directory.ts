@@ -1,5 +1,6 @@
-// Manages a cluster's data directory, DIR. `DIR/highwater/` holds the topology, the address of the running supervisor
-// and the brokers' application logs. `DIR/node-N/` is the Kafka log directory of broker N.
+// Manages a cluster's data directory, DIR. `DIR/highwater/` holds Highwater's own files, such as the topology, the
+// address of the running supervisor and the brokers' application logs. `DIR/node-N/` is the first Kafka log directory
+// of broker N.
 
 import { dirname } from 'node:path';
 import * as v from 'valibot';
@@ -102,7 +103,10 @@ export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
-  /** The outermost directory that `take()` had to create, or null. `abandon()` removes it after a failed launch. */
+  /**
+   * The outermost directory that `take()` had to create, or null. After a failed launch, `abandon()` removes it if it
+   * is empty.
+   */
   #createdRoot: string | null = null;
 
   constructor(path: string, disk: Disk) {
@@ -150,8 +154,8 @@ export class ClusterDirectory {
 
   /**
    * Ends the broker processes that a killed supervisor left behind. They normally exit when their IPC channel closes,
-   * but a frozen broker cannot. Each is therefore sent SIGKILL, after a check of its command line in case the pid was
-   * reused.
+   * but a frozen broker cannot. A process is sent SIGKILL only if its command line shows that it is one of this
+   * cluster's brokers, because its pid may have been reused.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -270,7 +274,7 @@ export class ClusterDirectory {
     return this.file(`broker-${brokerId}.json`);
   }
 
-  /** Deletes the data and files of a permanently removed broker. */
+  /** Deletes the log directories, config file and lock file of a permanently removed broker. */
   removeBroker(brokerId: number): void {
     const own = new Set(this.#logDirectories());
     for (const path of this.existingLogDirs(brokerId)) if (own.has(path)) this.#disk.removeTree(path);
@@ -289,7 +293,7 @@ export class ClusterDirectory {
     this.#writeJson('throttles.json', record);
   }
 
-  /** Reads the saved `cordoned.log.dirs` values of brokers that are being removed. */
+  /** Reads the original `cordoned.log.dirs` values of the brokers that Highwater has cordoned for removal. */
   readCordons(): OriginalCordonedLogDirs {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#validate('cordons.json', cordonSchema, stored);
@@ -327,7 +331,7 @@ export class ClusterDirectory {
     this.#disk.remove(this.file(name));
   }
 
-  /** Returns the cluster.id in an existing Kafka log directory, or null if there is none. */
+  /** Returns the cluster.id from `meta.properties` in the broker's first log directory, or null if there is none. */
   existingClusterId(brokerId: number): string | null {
     const path = `${this.logDir(brokerId)}/meta.properties`;
     if (!this.#disk.exists(path)) return null;
@@ -335,7 +339,7 @@ export class ClusterDirectory {
     return /^cluster\.id=(.+)$/m.exec(text)?.[1]?.trim() ?? null;
   }
 
-  /** Returns the paths that a reset deletes: log directories and the brokers' log files. */
+  /** Returns the paths that a reset deletes: the Kafka log directories and the brokers' application logs. */
   dataPaths(): string[] {
     return [...this.#logDirectories(), ...listBrokerApplicationLogs(this.#disk, this.path)];
   }

@@ -1,4 +1,4 @@
-// Connects to the control port of a running cluster.
+// Connects to the control port of a running cluster, on which its supervisor serves the command line.
 
 import { ContractClient } from '../../contract/client.ts';
 import type { Bridge, HostMessage } from '../../contract/contract.ts';

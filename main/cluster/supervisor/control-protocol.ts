@@ -1,6 +1,6 @@
-// The framing of the control port: one JSON value per line. The client first sends a ControlHandshakeRequest, and the
-// server replies with a ControlHandshakeResponse. Every later line is a request, response or push message of the app's
-// endpoint contract (main/contract).
+// The framing of the control port, on which a supervisor serves the command line: one JSON value per line. The client
+// first sends a ControlHandshakeRequest, and the server replies with a ControlHandshakeResponse. Every later line is a
+// message of the app's endpoint contract (main/contract).
 
 import type { ErrorResponse } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';
@@ -20,7 +20,10 @@ export function writeJsonLine(connection: Connection, value: unknown): void {
   connection.write([Buffer.from(`${JSON.stringify(value)}\n`)]);
 }
 
-/** Reads one JSON value per line. Closes the connection if a line is not JSON or exceeds `bytesMax`. */
+/**
+ * Reads one JSON value per line. Closes the connection if a line is not JSON, or if an unfinished line exceeds
+ * `bytesMax`.
+ */
 export function readJsonLines(
   connection: Connection,
   receiver: { bytesMax(): number; onValue(value: unknown): void; onClose(reason: Error | null): void },

@@ -1,5 +1,6 @@
-// `DIR/highwater/ephemeral.json` marks a cluster that is deleted when it stops. The marker lists the files that were in
-// the directory before the cluster was created. Those files are kept, even if a later run cleans up after a crash.
+// The file `DIR/highwater/ephemeral.json` (the "ephemeral marker") marks a cluster that is deleted when it stops. It
+// lists the files that were in the directory before the cluster was created. Those files are kept, even if a later run
+// cleans up after a crash.
 
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -80,7 +81,10 @@ export function removeEphemeralMarker(disk: Disk, path: string): void {
   disk.remove(markerPath(path));
 }
 
-/** Deletes an ephemeral cluster, but keeps files that existed before it or that are not Highwater's. */
+/**
+ * Deletes an ephemeral cluster's log directories and Highwater's own files. The files that the marker lists as already
+ * existing are kept.
+ */
 export function removeEphemeralCluster(
   disk: Disk,
   path: string,

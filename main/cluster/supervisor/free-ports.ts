@@ -1,6 +1,6 @@
 // Allocates free ports that stay reserved while the supervisor runs, even if all brokers are down. Ports are allocated
 // in groups of consecutive numbers. A supervisor reserves a group by listening on its last port, and other supervisors
-// skip a group whose last port is in use.
+// skip a group whose last port is in use. If no group is free, the OS picks ports, which are not reserved.
 
 import { NetworkError, type Listener, type Network, type Runtime } from '../../runtime/runtime.ts';
 
@@ -10,8 +10,8 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for a free port group starts at a different group after each such interval, and wraps around after about
- * twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
+ * The starting point of the search for a free port group advances by one group per interval, and wraps around after
+ * about twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
  */
 const rotationIntervalMs = 1000;
 /**

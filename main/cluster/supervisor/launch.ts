@@ -28,11 +28,13 @@ export type LaunchOptions = {
   readonly brokers?: number;
   /** The ids of a new cluster's brokers, one per broker. Defaults to 1, 2, 3 and so on. */
   readonly brokerIds?: readonly number[];
-  /** The brokers of a new cluster that are not quorum voters. By default, every broker is a voter. */
+  /** The brokers of a new cluster that are not quorum voters. By default, every broker of a new cluster is a voter. */
   readonly observerIds?: readonly number[];
   /** The racks, which are assigned to the brokers round-robin. Defaults to the stored racks. */
   readonly racks?: readonly (string | null)[];
-  /** The first client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster. */
+  /**
+   * The first broker's client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster.
+   */
   readonly port?: number;
   readonly profile?: ProfileName;
   readonly configs?: Readonly<Record<string, string>>;
@@ -46,7 +48,8 @@ export type LaunchOptions = {
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /**
-   * The schema registry's port. It is ignored if `port` is 0, and by default it is derived from the first client port.
+   * The schema registry's port. It is ignored if `port` is 0. By default the stored port is kept, or a port is derived
+   * from the first broker's client port.
    */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
@@ -181,7 +184,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredAccess(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // `--plaintext open` without any other security option does not need a secured listener.
+  // If `isOnlyWay: false` (`--plaintext open`) is the only security option, the cluster needs no secured listener.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {

@@ -1,8 +1,10 @@
 // Identifies and deletes Highwater's own files in a cluster directory.
 //
 // --data can point at any directory, including a project, a home directory or an existing Kafka log directory. Nothing
-// is therefore deleted because of its location alone. Files must match known names, log directories must contain
-// Kafka's `meta.properties` (or only a lock), and parent directories must be empty.
+// is therefore deleted because of its location alone:
+// - a file must have a known name
+// - a log directory must contain Kafka's `meta.properties`, or nothing but a lock file
+// - any other directory must be empty
 
 import type { Disk } from '../../runtime/runtime.ts';
 
@@ -29,7 +31,7 @@ export function listCandidateLogDirectories(disk: Disk, path: string): string[] 
   return disk.list(path).filter((name) => logDirectoryName.test(name) && disk.isDirectory(`${path}/${name}`));
 }
 
-/** Lists the names of all log directories in `path`, including those of removed brokers. */
+/** Lists the names of the Kafka log directories in `path`, whether or not their brokers are still in the topology. */
 export function listLogDirectories(disk: Disk, path: string): string[] {
   return listCandidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }

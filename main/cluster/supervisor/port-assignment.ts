@@ -23,8 +23,9 @@ export const loopbackHost = '127.0.0.1';
 export type PortSources = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
- * Assigns ports to all brokers. `port` is the first broker's port: 0 picks free ports, and undefined keeps the stored
- * ones. `newIds` and `observerIds` apply only if there is no stored cluster. Throws ClusterError if a port is in use.
+ * Assigns ports to all brokers. `port` is the first broker's port. If it is 0, free ports are picked. If it is
+ * undefined, the stored or default ports are used. `newIds` and `observerIds` apply only if there is no stored cluster.
+ * Throws ClusterError if a client or controller port is in use.
  */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
@@ -103,8 +104,8 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
 }
 
 /**
- * Returns a broker's client port minus the cluster's first port. The initial brokers get consecutive ports, whatever
- * their ids. An added broker's port follows from its id, so that removing one broker does not change the ports of the
+ * Returns a broker's client port minus the cluster's first port. The initial voters get consecutive ports, whatever
+ * their ids. Any other broker's port follows from its id, so that removing one broker does not change the ports of the
  * others.
  *
  * A clone copies its broker ids from another cluster, so they may not fit this scheme. All ports then follow from the
@@ -161,8 +162,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns a port for the schema registry. `known` is the requested or stored port, if any. If `plain` (the registry's
- * plaintext port) is given, the function returns the registry's secured port.
+ * Returns one port for the schema registry. `known` is the requested or stored port, if any. To get the registry's
+ * secured port, pass its plaintext port as `plain`.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,
@@ -178,8 +179,8 @@ export async function assignRegistryPort(
 }
 
 /**
- * Assigns the schema registry's ports. If the cluster has a secured listener, the registry gets a secured port too. The
- * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
+ * Assigns the schema registry's ports. The registry also gets a secured port if the cluster has a secured listener,
+ * unless that listener uses user-supplied TLS certificates, which the registry cannot serve.
  */
 export async function assignRegistryPorts(
   portSources: PortSources,

@@ -35,7 +35,7 @@ test('a cancelled preferred leader election changes no leader', async () => {
   expect(await displaced()).toBe(2);
 });
 
-test('the election gives up on a broker that does not return', async () => {
+test('the election times out if the preferred replica’s broker stays down', async () => {
   const { cluster, election, displaced } = await withoutBroker3();
   await cluster.world.settle(election.finished, 35_000);
   expect(await displaced()).toBe(2);

@@ -1,5 +1,5 @@
-// Timing profiles. `kafka` keeps Kafka's default timeouts. `laptop` shortens the timeouts that a user has to wait for,
-// so that a failover takes about one second instead of ten.
+// Timing profiles for brokers. `kafka` keeps Kafka's defaults. `laptop` mainly shortens the timeouts that a user has to
+// wait for, so that a failover takes about one second instead of ten.
 
 export type ProfileName = 'laptop' | 'kafka';
 

@@ -1,4 +1,4 @@
-// Creates SCRAM credentials for the users given on the command line, as `kafka-configs` would.
+// Creates SCRAM credentials for the secured listener's users, as `kafka-configs` would.
 
 import { RpcClient } from '../../wire/net/rpc-client.ts';
 import { scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';

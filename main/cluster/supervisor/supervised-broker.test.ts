@@ -149,7 +149,7 @@ test('late reports from a previous process are ignored', () => {
   expect(broker.status).toMatchObject({ process: 'starting', pid: child.pid });
 });
 
-test('cluster-level reports are forwarded to the supervisor', () => {
+test('a faultsApplied report is forwarded to the supervisor', () => {
   start().say({ type: 'faultsApplied', number: 3 });
   expect(forwarded).toEqual(['faultsApplied']);
 });

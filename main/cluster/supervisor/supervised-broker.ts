@@ -1,5 +1,6 @@
 // One broker of a local cluster: its ports, its current or last process, and the state that the process reported. This
-// class starts, stops, pauses and kills the broker, and forwards cluster-level events to the supervisor.
+// class starts, stops, pauses and kills the broker. It handles the process's lifecycle reports, and forwards all other
+// reports to the supervisor.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { PowerLossOptions } from '../../core/faults.ts';
@@ -16,9 +17,9 @@ export type ForwardedBrokerReport = Exclude<BrokerReport, { type: LifecycleRepor
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
 export type SupervisorCallbacks = {
-  /** Adds an event to the journal. The broker's status may have changed too. */
+  /** Adds an event to the journal (the cluster's event log). The broker's status may have changed too. */
   note(entry: JournalEntry, cause: string | null): void;
-  /** Called when the broker's status has changed. */
+  /** Called when the broker's status has changed without a journal event. Changes with an event call `note` instead. */
   changed(): void;
   report(report: ForwardedBrokerReport): void;
   /** Called when the process has exited, before the exit is recorded in the journal. */
@@ -73,7 +74,7 @@ export class SupervisedBroker {
     return this.#process;
   }
 
-  /** Null if the broker is not running or serves no metrics. */
+  /** Null if the broker has no live process, or has not reported a metrics port. */
   get metricsPort(): number | null {
     return this.isAlive ? this.#metricsPort : null;
   }
@@ -144,8 +145,8 @@ export class SupervisedBroker {
   }
 
   /**
-   * Performs a controlled shutdown, and kills the process if it stops making progress. A kill makes the method reject
-   * with ClusterError, unless `isDataKept` is false.
+   * Performs a controlled shutdown, and kills the process if it stops making progress. Rejects with ClusterError after
+   * such a kill. If `isDataKept` is false, the broker exits immediately instead, and a kill is not an error.
    */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();

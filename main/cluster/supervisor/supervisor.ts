@@ -51,7 +51,7 @@ export type SupervisorOptions = {
   /** Time allowed for brokers to start serving. Defaults to 60 s. */
   readonly startTimeoutMs?: number;
   /**
-   * Called after every change to the cluster view. Calls are frequent, so the receiver should batch them before
+   * Called after the supervisor changes the cluster view. Calls are frequent, so the receiver should batch them before
    * publishing.
    */
   readonly onChange?: () => void;
@@ -128,7 +128,8 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * Starts all brokers; resolves when each is unfenced and sees all others. Throws ClusterError when one can't start.
+   * Starts all brokers, and resolves when each is unfenced and lists all brokers in its metadata. Throws ClusterError
+   * if a broker cannot start.
    */
   async startAll(): Promise<{ readyMs: number }> {
     const { clock } = this.#options.runtime;
@@ -152,8 +153,7 @@ export class Supervisor implements ClusterControl {
 
   /**
    * Elects the preferred leaders, unless `auto.leader.rebalance.enable` is false, and resolves when the election ends.
-   * The election is cancelled as soon as a fault is injected, a broker process changes state or a drill starts, so that
-   * it does not interfere with them.
+   * Any process, fault or drill event cancels the election, so that it does not interfere with a failure test.
    */
   async restorePreferredLeaders(): Promise<void> {
     const { host, brokers, configs } = this.#topology;
@@ -163,7 +163,7 @@ export class Supervisor implements ClusterControl {
     await this.#election.finished;
   }
 
-  /** Shuts all brokers down concurrently, and rejects afterwards if one of them had to be killed. */
+  /** Shuts all brokers down concurrently. Rejects afterwards if a broker of a persistent cluster had to be killed. */
   async stopAll(): Promise<void> {
     this.#stopping = true;
     this.#election?.cancel();
@@ -178,7 +178,9 @@ export class Supervisor implements ClusterControl {
     await Promise.all(stops);
   }
 
-  /** Once the quorum has lost its majority, signals the remaining brokers to stop waiting for a controller. */
+  /**
+   * Once no majority of the initial voters is alive, signals the remaining brokers to stop waiting for a controller.
+   */
   #notifyIfQuorumLost(): void {
     const voters = initialVoters(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;
@@ -243,8 +245,8 @@ export class Supervisor implements ClusterControl {
     const sources = { network: runtime.network, free: freePorts };
     const assign = (picksFree: boolean) =>
       assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
-    // A persistent cluster first tries its default registry ports. It falls back to any free ports, which an ephemeral
-    // cluster always uses.
+    // Unless a port is given, a persistent cluster tries the default registry ports and falls back to any free ports.
+    // An ephemeral cluster uses free ports straight away.
     const ports = await (port === null
       ? assign(ephemeral).catch(() => assign(true))
       : assignRegistryPorts(sources, { schemaRegistryPort: port }, null, this.#topology));
@@ -343,7 +345,7 @@ export class Supervisor implements ClusterControl {
 
   /**
    * Makes the running brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0
-   * stops reporting.
+   * stops reporting. `brokers` selects whether inter-broker requests are included.
    */
   watchRequests(forMs: number, brokers: boolean): void {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
@@ -361,7 +363,9 @@ export class Supervisor implements ClusterControl {
     );
   }
 
-  /** Adds an event of the supervisor (or of the workload it hosts) to the journal. */
+  /**
+   * Adds an event to the journal (the cluster's event log). Brokers' own events arrive with their telemetry instead.
+   */
   record(entry: JournalEntry, cause: EventId | string | null = null): EventId {
     const { clock } = this.#options.runtime;
     if (/^(?:process|fault|drill)\./.test(entry.kind)) this.#election?.cancel();

@@ -49,18 +49,18 @@ export type Topology = {
   readonly securedSchemaRegistryPort?: number | undefined;
 };
 
-/** Distance between a broker's client port and its controller port. */
+/** Default distance between a broker's client port and its controller port. */
 export const controllerPortOffset = 100;
-/** Distance between a broker's client port and its secured port. */
+/** Default distance between a broker's client port and its secured port. */
 export const securedPortOffset = 50;
 /**
- * A broker's `/metrics` port is its client port plus this offset. It must stay below 200, because the next cluster's
- * ports start 200 higher.
+ * Default distance between a broker's client port and its `/metrics` port. It must stay below 200, because the next
+ * cluster's ports start 200 higher.
  */
 export const metricsPortOffset = 150;
-/** Distance between the first broker's client port and the schema registry's. */
+/** Default distance between the first broker's client port and the schema registry's port. */
 export const schemaRegistryPortOffset = 190;
-/** Distance between a broker's client port and its port for remote clients. */
+/** Default distance between a broker's client port and its port for remote clients. */
 export const externalPortOffset = 1000;
 export const defaultPort = 19092;
 export const brokersMax = 32;
@@ -174,8 +174,8 @@ export function securedBootstrapServers(topology: Topology): string | null {
 }
 
 /**
- * Returns the entries to append to the listener properties for remote clients, or null if the cluster accepts only
- * local clients.
+ * Returns the entries that the listener for remote clients adds to `listeners`, `advertised.listeners` and
+ * `listener.security.protocol.map`. Returns null if there is no such listener.
  */
 function externalListener(
   { advertise, secured }: Topology,

@@ -41,8 +41,7 @@ export async function estimateUncleanElectionLosses(
       if (brokerId === null) return;
       const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: offsetSpec.latest }));
       const request = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
-      // Some clusters reject ListOffsets with the debugging replica id. In that case the data loss is reported as
-      // unknown.
+      // If the request fails, the data loss is reported as unknown. Some clusters reject the debugging replica id.
       const response = await client.send(brokerId, listOffsetsApi, request, { timeoutMs }).catch(() => null);
       for (const { partitionIndex, errorCode, offset } of response?.topics[0]?.partitions ?? []) {
         if (errorCode === ErrorCode.NONE) ends.set(partitionIndex, offset);

@@ -25,14 +25,14 @@ async function started() {
   };
 }
 
-test('creation waits for a broker that receives metadata late', async () => {
+test('createStartupTopics waits for a broker that receives metadata late', async () => {
   const { cluster, late, create } = await started();
   cluster.world.setDelay(cluster.controllerId, late, { minMs: 150, maxMs: 150 });
   await create();
   expect((await cluster.metadata(late, 'orders')).partitions).toHaveLength(2);
 });
 
-test('creation does not wait for a broker that is down', async () => {
+test('createStartupTopics does not wait for a broker that is down', async () => {
   const { cluster, late, create } = await started();
   cluster.world.kill(late);
   const startMs = cluster.world.nowMs;
@@ -40,7 +40,7 @@ test('creation does not wait for a broker that is down', async () => {
   expect(cluster.world.nowMs - startMs).toBeLessThan(1000);
 });
 
-test('creation fails if a partition never gets a leader', async () => {
+test('createStartupTopics fails if a partition never gets a leader', async () => {
   const { cluster, late, create } = await started();
   await create([{ name: 'orders', replicaAssignment: [[cluster.controllerId], [late]] }]);
   cluster.world.kill(late);

@@ -57,8 +57,8 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Throttles the replication of these topics. A broker that already has a rate from another tool keeps it, and these
-   * rates are returned by broker id. Throws ClusterError.
+   * Throttles the replication of these topics. A broker that already has a rate from another tool keeps that rate.
+   * Returns those existing rates by broker id. Throws ClusterError.
    */
   async set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
     await this.#client.refresh([...topics]);
@@ -107,9 +107,9 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Removes the brokers' throttle rates, and returns the rates that remain because their broker is unreachable. They
-   * must stay saved. Otherwise the next throttle would take them for another tool's, and neither replace nor remove
-   * them.
+   * Removes the throttle rates that Highwater set on the brokers. Returns the rates that could not be removed because
+   * their broker is unreachable. The caller must save them, or the next throttle would mistake them for another tool's
+   * rates and never remove them.
    */
   async #releaseRates(moving: ReadonlySet<string>): Promise<Readonly<Record<string, string>>> {
     // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
@@ -178,10 +178,7 @@ function all(names: readonly string[], value: string | null): Values {
   return Object.fromEntries(names.map((name) => [name, value]));
 }
 
-/**
- * Returns null for a network error and rethrows any other error. An unreachable broker can be skipped, because its
- * throttle configs have no effect while it is down.
- */
+/** Returns null for a network error and rethrows any other error, so that an unreachable broker can be skipped. */
 function ignoreNetworkError(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;

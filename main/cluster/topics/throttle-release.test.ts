@@ -60,7 +60,7 @@ it('a throttle from an earlier run is released once the cluster responds', async
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a topic that is throttled again while its old throttle is being removed has the new throttle removed too', async () => {
+it('a new throttle that is set while the topic’s old throttle is being removed is also released later', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');

@@ -7,7 +7,7 @@ export type ThrottleRemoverOptions = {
   readonly clock: Clock;
   /** Topics that an earlier run of the engine throttled. */
   readonly remembered: readonly string[];
-  /** Returns the topics with reassignments in progress. Rejects if no broker responds. */
+  /** Returns the topics with reassignments in progress. Rejects if they cannot be listed. */
   listReassigningTopics(): Promise<ReadonlySet<string>>;
   /** Removes a topic's throttle. `moving` lists the topics that still have reassignments. Rejects on failure. */
   release(topic: string, moving: ReadonlySet<string>): Promise<void>;
@@ -15,8 +15,8 @@ export type ThrottleRemoverOptions = {
 
 const pollIntervalMs = 1000;
 /**
- * The throttle is set before the reassignment is requested. If that request has not succeeded within this time, the
- * throttle is removed.
+ * A throttle is set before its reassignment is requested. If no reassignment is in progress after this time, the
+ * throttle is removed even though `moved()` was never called.
  */
 const moveWithinMs = 30_000;
 
@@ -82,7 +82,7 @@ export class ThrottleRemover {
         if (this.#throttles.get(topic) === throttle) this.#throttles.delete(topic);
       }
     } catch {
-      // The cluster is unreachable or the controller is changing. The next poll retries.
+      // The next poll retries. Typically the cluster is unreachable or the controller is changing.
     }
   }
 

@@ -1,5 +1,5 @@
-// Handlers of the Topics screen: validation, configs, partitions, leader elections and record deletion. Kafka's error
-// messages are passed through unchanged.
+// Handlers of the `topic.*` endpoints for validation, configs, partitions, leader elections and record deletion.
+// Kafka's error messages are passed through unchanged.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MoveOutputs } from '../../contract/endpoints/moves.ts';

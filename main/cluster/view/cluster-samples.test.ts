@@ -93,7 +93,7 @@ it('offset resets in either direction do not count as consumption', () => {
   expect(add(samples, 7, empty(8000, 9000))).toMatchObject({ lag: 1000, consumedPerSecond: 0, timeToDrainMs: null });
   expect(add(samples, 8, empty(9000, 9000))).toMatchObject({ lag: 0, consumedPerSecond: 0 });
   expect(add(samples, 9, empty(100, 9000))).toMatchObject({ lag: 8900, consumedPerSecond: null, timeToDrainMs: null });
-  // A consumer that uses assign() is not a group member either, but its repeated commits count as consumption.
+  // A consumer that uses assign() leaves the group without members, but its repeated commits count as consumption.
   for (const second of [10, 11, 12]) add(samples, second, empty(100 * (second - 8), 9000));
   expect(add(samples, 13, empty(500, 9000))).toMatchObject({ consumedPerSecond: 100 });
 });

@@ -38,8 +38,8 @@ export class ClusterSampler {
     const brokers: Record<string, BrokerSample> = {};
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
-      // An unreachable external broker keeps its metrics, which are null (unknown). Any other broker that is not
-      // running gets zeros.
+      // An unreachable external broker is sampled with null (unknown) metrics. Any other broker that is not running is
+      // sampled with zeros.
       const hasMetrics = broker.process === 'running' || broker.process === 'unreachable';
       const sample = hasMetrics
         ? { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes }
@@ -92,7 +92,10 @@ function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: numb
   return { lag: view.totalLag, ...rates.add(view, monotonicMs), partitionLags };
 }
 
-/** Computes a group's consumption rate, the growth rate of its topics, and its time to drain. */
+/**
+ * Computes a group's consumption rate, the produce rate of its partitions, and its time to drain (the time until its
+ * lag reaches zero).
+ */
 class GroupRateTracker {
   readonly #committed = new StepwiseCounterRate();
   readonly #ends = new StepwiseCounterRate();
@@ -113,8 +116,9 @@ class GroupRateTracker {
       committed += position;
       ends += each.logEndOffset;
     }
-    // Restart the rate calculation when the sum of offsets can jump without any consumption. That happens when a
-    // partition gets its first commit, and while the group is empty, because its offsets can then be reset.
+    // Restart the rate calculation when the sum of offsets may have jumped without any consumption. That is the case
+    // when the set of counted partitions changes size, or when the group becomes or stops being empty, because an empty
+    // group's offsets can be reset.
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {
@@ -139,7 +143,7 @@ class GroupRateTracker {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // Treat the group as caught up if its lag is no more than the records consumed plus those produced in one second.
+    // Treat a consuming group as caught up if its lag is at most one second's worth of consumed plus produced records.
     // Some lag is normal, because records arrive between a commit and the next sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;

@@ -155,7 +155,7 @@ test('the rates of an unreachable broker are unknown', () => {
   expect(state.view().partitions[0]?.messagesInPerSecond).toBe(100);
 });
 
-test('a replica is offline as soon as its process exits, before the ISR shrinks', () => {
+test('a replica is offline as soon as its broker’s process exits, before the ISR shrinks', () => {
   setProcess(2, 'killed');
   expect(state.view().partitions[0]?.replicas[1]).toMatchObject({ state: 'offline', logEndOffset: 10 });
   expect(state.view().partitions[0]?.inSyncReplicas).toEqual([1, 2]);
@@ -192,7 +192,7 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
-test('a commit beyond the known log end first counts as zero lag, and is flagged if the log end does not catch up', () => {
+test('a commit beyond the known log end first counts as zero lag, and later sets isBeyondEnd if the log has not grown', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
   const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [] }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
@@ -203,7 +203,7 @@ test('a commit beyond the known log end first counts as zero lag, and is flagged
   expect(state.takeDelta()?.groups).toMatchObject([{ totalLag: null, partitions: [{ isBeyondEnd: true }] }]);
 });
 
-test('a partition keeps its lag when it loses its leader', () => {
+test('a group’s lag stays known when a partition loses its leader', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -343,7 +343,7 @@ test('an in-sync follower’s log end offset is raised to the high watermark if 
 });
 
 test.each(['before', 'after'])(
-  'a killed leader’s log end offset is raised to its follower’s, which was reported %s the kill',
+  'a killed leader’s log end offset is raised to that of a follower that reported %s the kill',
   (when) => {
     if (when === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
@@ -361,7 +361,7 @@ test('a replica outside the ISR shows its own log end offset, even if it exceeds
   expect(logEnds()).toEqual([12, 70]);
 });
 
-test('a frozen quorum node is unreachable, whatever role it last reported', () => {
+test('a frozen quorum node is shown as unreachable instead of with its last reported role', () => {
   const position = { epoch: 4, votedFor: null, logEndOffset: 5, highWatermark: 5, deadlineMs: 1200 };
   state.applyTelemetry(2, telemetry({ quorum: { role: 'follower', leaderId: 1, ...position } }), 1);
   setProcess(2, 'paused');

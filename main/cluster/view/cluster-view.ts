@@ -1,8 +1,8 @@
 // Builds the cluster view, which is the state that the screens show, from broker reports and process events. It also
 // produces numbered deltas for subscribers. Pure: the events carry the time.
 //
-// Each value has one source: metadata comes from the active controller, log end offsets and sizes from the broker that
-// holds the replica, and process state from the supervisor.
+// In a local cluster, metadata comes from the active controller, log end offsets and sizes from the broker that holds
+// the replica, and process state from the supervisor. For an external cluster, the reports are built by polling.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type {
@@ -43,14 +43,14 @@ type ClusterFacts = Omit<
 >;
 
 /**
- * A commit can be reported before the leader reports the records that it covers. For this long after a commit, an
- * offset beyond the known log end is therefore shown as zero lag.
+ * A commit can be reported before the leader reports the records that it covers. For this long after a consumer's
+ * commit on a local cluster, an offset beyond the known log end is therefore shown as zero lag.
  */
 const leaderReportMsMax = 1500;
 
 /**
- * The maximum number of partition metric updates sent per second. With 10,000 active partitions, each partition is
- * therefore updated every two seconds.
+ * The rate limit for partition metric updates, per second. With 10,000 active partitions, each partition is therefore
+ * updated every two seconds.
  */
 const metricUpdatesPerSecondMax = 5000;
 
@@ -89,8 +89,8 @@ export class ClusterViewState {
   /** The cached replica and leader counts of each broker. Reset to null when leaders or assignments change. */
   #replicaCounts: ReadonlyMap<number, ReplicaCounts> | null = null;
   /**
-   * The partitions whose message rate is above zero. Their rates must decay to zero when broker reports stop mentioning
-   * them.
+   * The partitions whose message rate may be above zero. Their rates must decay to zero when broker reports stop
+   * mentioning them.
    */
   readonly #activePartitions = new Set<string>();
   #monotonicMs = 0;
@@ -153,7 +153,7 @@ export class ClusterViewState {
     return this.#events.newest;
   }
 
-  /** Returns the retained election or rebalance events, oldest first. */
+  /** Returns the retained quorum or group events, such as elections and rebalances, oldest first. */
   rareEvents(family: RareEventCategory): readonly JournalEvent[] {
     return this.#events.rare(family);
   }
@@ -213,7 +213,7 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
-  /** Updates a group's status and whether the user watches it. Returns whether either changed. */
+  /** Updates a group's health status and whether the user watches its lag. Returns whether either changed. */
   assessGroup(groupId: string, change: KnownGroup['assessment']): boolean {
     const group = this.#groups.get(groupId);
     if (group === undefined) return false;
@@ -239,7 +239,7 @@ export class ClusterViewState {
     return known(this.#groups, groupIds).map((group) => this.#groupView(group));
   }
 
-  /** Applies one broker's report to the view. `wallMs` is the supervisor's time when the report arrived. */
+  /** Applies one broker's report to the view. `wallMs` is the wall-clock time at which the report arrived. */
   applyTelemetry(brokerId: number, report: ClusterReport, wallMs: number): void {
     const broker = this.#brokers.get(brokerId);
     if (broker === undefined) return;
@@ -331,7 +331,7 @@ export class ClusterViewState {
     for (const report of topic.partitions) {
       const key = partitionName(topic.topic, report.partition);
       const known = this.#partitions.get(key);
-      // A recreated topic starts with its own rate and end offset.
+      // If the topic was recreated, do not carry over the old partition's rate and high watermark.
       const { rate, lastEnd } =
         known?.topic.topicId === topic.topicId ? known : { rate: new CounterRates(), lastEnd: null };
       this.#partitions.set(key, { key, topic, report, rate, lastEnd });
@@ -405,7 +405,7 @@ export class ClusterViewState {
     this.#number += 1;
   }
 
-  /** Returns the changes since the last call, or null if there are none. Deltas are numbered consecutively. */
+  /** Returns the changes since the last call as a numbered delta, or null if there is nothing to publish. */
   takeDelta(): ClusterDelta | null {
     const { brokers, topics, partitions, groups } = this.#changes;
     const lists = {
@@ -498,8 +498,8 @@ export class ClusterViewState {
     const isCurrent = !isPending && current !== null && leader?.isWorking === true;
     return {
       start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
-      // Without a leader, use the last known high watermark. The lag is still right, because a leaderless partition
-      // receives no writes.
+      // If the leader's high watermark is unavailable, use the last known one. For a leaderless partition the lag is
+      // still right, because it receives no writes.
       end: current ?? lastKnownHighWatermark(partition, this.#brokers),
       freshness: isCurrent ? 'current' : isPending && commit?.isFromConsumer === true ? 'pending' : 'stale',
     };

@@ -1,8 +1,9 @@
-// Buffers journal events for the screens: the most recent events, plus older election and rebalance events.
+// Buffers journal events (the cluster's event log) for the screens: the most recent events, plus older quorum and group
+// events such as elections and rebalances.
 
 import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts';
 
-/** Election and rebalance events have their own limits, so that a burst of replica events does not evict them. */
+/** Quorum and group events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
 export type RareEventCategory = keyof typeof rareEventsMax;
 /** The maximum number of events in one delta. If there are more, the oldest are dropped. */

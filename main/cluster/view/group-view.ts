@@ -10,7 +10,7 @@ export type PartitionLogRange = {
   /** The high watermark. */
   readonly end: number | null;
   /**
-   * Whether `end` is up to date relative to the group's committed offset, which a different broker reports.
+   * Whether `end` is up to date relative to the group's committed offset, which is reported separately.
    * - `current`: `end` is at least as recent as the commit.
    * - `pending`: a consumer has just committed, and the leader may not have reported the consumed records yet.
    * - `stale`: any other case, such as a leader that is down.

@@ -1,5 +1,4 @@
-// The state that the cluster view keeps for one broker. Its process state comes from the supervisor, or from polling if
-// the cluster is external. Its registration comes from the active controller, and the rest from its own reports.
+// The state that the cluster view keeps for one broker: its address, process state, registration, replicas and metrics.
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
@@ -41,7 +40,7 @@ export class KnownBroker {
     return this.#quorum;
   }
 
-  /** Whether the broker has a process, even a paused one. */
+  /** Whether the broker's process is alive, even if it is paused. False for an unreachable external broker. */
   get isAlive(): boolean {
     return ['starting', 'running', 'paused', 'stopping'].includes(this.#status.process);
   }
@@ -56,7 +55,7 @@ export class KnownBroker {
     return this.#status.process === 'unreachable';
   }
 
-  /** Whether the broker's replicas are unavailable, because it is down or fenced. */
+  /** Whether the broker's replicas count as offline, because it is down, unreachable or fenced. */
   get isOffline(): boolean {
     return !this.isAlive || this.#registration === 'fenced';
   }

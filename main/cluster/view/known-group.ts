@@ -22,7 +22,7 @@ export type KnownGroup = {
   readonly commits: ReadonlyMap<string, KnownCommit>;
   /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
   readonly partitions: ReadonlySet<string>;
-  /** The group's status and whether the user watches it. The lag monitor sets both. */
+  /** The group's health status and whether the user watches its lag. The lag monitor sets both. */
   assessment: Pick<GroupView, 'status' | 'isWatched'>;
 };
 

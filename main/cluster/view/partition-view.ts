@@ -51,8 +51,8 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
 }
 
 /**
- * Returns a replica's log end offset. For a replica in the ISR, the result is raised to the leader's high watermark,
- * because the replica must have those records even if its own report is older.
+ * Returns a replica's log end offset. An in-sync replica must have all records below the leader's high watermark, so
+ * its offset is raised to that value if its own report is older.
  */
 function logEndOf(
   id: number,
@@ -102,8 +102,8 @@ export function leaderHighWatermark({ key, topic, report }: KnownPartition, brok
 }
 
 /**
- * Returns the highest high watermark that any broker has reported for the partition, including brokers that are now
- * down. Returns null if none has.
+ * Returns the highest among the last high watermarks that the partition's brokers reported, including brokers that are
+ * now down. Returns null if none is known.
  */
 export function lastKnownHighWatermark(
   { key, topic, report, lastEnd }: KnownPartition,

@@ -3,12 +3,14 @@
 // at every increase. Pure.
 
 /**
- * The rate is computed from the increases within this time window. The last three increases are always used, even if
- * they are older.
+ * The rate is computed from the increases within this time window. Older increases are used too if the window has fewer
+ * than `stepsKept`.
  */
 const windowMs = 5000;
 const stepsKept = 3;
-/** The rate falls to zero when the time since the last increase exceeds the usual interval by this factor. */
+/**
+ * The rate falls to zero when there has been no increase for this many average intervals, and for at least `idleMsMin`.
+ */
 const idleIntervals = 3;
 const idleMsMin = 3000;
 /**
@@ -50,8 +52,8 @@ export class StepwiseCounterRate {
   }
 
   /**
-   * Returns the growth per second, or null if there is too little data. Returns 0 if the value has increased fewer than
-   * `stepsMin` times.
+   * Returns the growth per second, or null if there is too little data. Fewer than `stepsMin` recent increases do not
+   * count as growth.
    */
   perSecond(nowMs: number, stepsMin = 0): number | null {
     const [first] = this.#steps;

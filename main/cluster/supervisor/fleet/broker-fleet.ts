@@ -1,6 +1,6 @@
-// Adds and removes brokers of a running cluster. A new broker receives replicas, and a leaving broker's replicas are
-// moved away first. Only standard Kafka mechanisms are used: reassignments, cordoned log directories and
-// UnregisterBroker.
+// Adds and removes brokers of a running cluster. By default a new broker receives a share of the replicas, and a
+// leaving broker's replicas are moved away first. Only standard Kafka mechanisms are used: reassignments, cordoned log
+// directories and UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterOutputs } from '../../../contract/endpoints/cluster.ts';
@@ -33,10 +33,7 @@ const timeoutMs = 10_000;
  */
 const fencedWithinMs = 20_000;
 
-/**
- * The broker whose replicas are being moved because it is joining or leaving. Only one broker is added or removed at a
- * time.
- */
+/** The replica movement for a joining or leaving broker. Only one broker is added or removed at a time. */
 type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
 
 export type BrokerFleetOptions = {
@@ -166,8 +163,8 @@ export class BrokerFleet {
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Drain the broker once more. A topic that was created after the broker stopped may name it in an explicit
-      // assignment. Such replicas are empty, so no data is lost.
+      // Reassign the broker's replicas once more. A topic that was created after the broker stopped may name it in an
+      // explicit assignment. Such replicas are empty, so no data is lost.
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
       await this.#drain(brokerId, move);
     });
@@ -182,11 +179,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops and unregisters the broker, and returns true. The broker stays cordoned while it is down, because only its
-   * own heartbeats can lift a cordon.
+   * Stops the broker and, if it has no replicas, unregisters it and returns true. The broker stays cordoned while it is
+   * down, because only its own heartbeats can lift a cordon.
    *
-   * If a replica was assigned to the broker before it stopped, the method restarts the broker and returns false. The
-   * caller must then move that replica away, because it may hold records.
+   * If a replica was assigned to the broker in the meantime, returns false and restarts the broker if it was running.
+   * The caller must then move that replica away, because it may hold records.
    */
   async #stopAndUnregister(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -219,9 +216,9 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until DescribeCluster no longer lists the broker, or until `fencedWithinMs` has passed. A broker disappears
-   * from the list when it is fenced or, with `includeFencedBrokers`, when it is unregistered. The metadata then
-   * includes every replica that was assigned to it earlier.
+   * Waits until DescribeCluster no longer lists the broker, or until `fencedWithinMs` has passed. Without
+   * `includeFencedBrokers`, this waits for the broker to be fenced. With it, this waits for the broker to be
+   * unregistered. Once the broker is unlisted, the metadata includes every replica that was assigned to it earlier.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {

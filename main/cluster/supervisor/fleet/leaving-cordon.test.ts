@@ -57,7 +57,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('lift() keeps a cordoned.log.dirs value that the user changed during the removal, and clearInherited() deletes it', async () => {
+test('a cordoned.log.dirs value that the user set during the removal survives lift(), but not clearInherited()', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

@@ -1,4 +1,4 @@
-// Cordons all log directories of a leaving broker (KIP-1066), so that the broker receives no new replicas. If the
+// Cordons all log directories of a broker that is being removed (KIP-1066), so that it receives no new replicas. If the
 // removal does not complete, the user's original `cordoned.log.dirs` value is restored. The original value is saved on
 // disk to survive a crash.
 

@@ -1,4 +1,4 @@
-// Tests emptying and filling a simulated broker during concurrent reassignments and with stale metadata.
+// Tests moving replicas off and onto a simulated broker, during concurrent reassignments and with stale metadata.
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -9,7 +9,10 @@ import { ReplicaHandover } from './replica-handover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
 
-/** Starts five brokers and stops broker 5, so that any reassignment to broker 5 stays in progress until it restarts. */
+/**
+ * Starts five brokers and stops broker 5, so that any reassignment to broker 5 stays in progress until that broker
+ * restarts.
+ */
 async function started(...placed: number[][]) {
   const cluster = new SimulatedCluster(1, 5);
   await cluster.startAll();
@@ -65,7 +68,7 @@ test('the removal waits for a user’s reassignment off the leaving broker, and 
   expect(await replicas()).toEqual([[1, 5]]);
 });
 
-test('cancelling a broker removal reverts its own reassignments but not those started by the user', async () => {
+test('cancelling a broker removal reverts the removal’s reassignments, but not those started by the user', async () => {
   const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
@@ -81,7 +84,7 @@ test('cancelling a broker removal reverts its own reassignments but not those st
   ]);
 });
 
-test('the handover waits while a broker’s metadata still shows a finished reassignment', async () => {
+test('emptying a broker waits until the metadata reflects a finished reassignment', async () => {
   const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
   await cluster.world.runFor(1000);

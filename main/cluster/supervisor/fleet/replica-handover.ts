@@ -1,5 +1,5 @@
-// Moves replicas onto a joining broker and off a leaving one. Every partition keeps its replication factor, even if
-// another client reassigns it concurrently.
+// Moves replicas onto a joining broker and off a leaving one. These moves do not change a partition's intended
+// replication factor, even if another client reassigns it concurrently.
 
 import type { BrokerChangeProgress } from '../../../contract/views.ts';
 import { partitionName } from '../../../core/ids.ts';
@@ -116,15 +116,18 @@ export class ReplicaHandover {
 
   /**
    * Gives new targets to reassignments that are moving a replica onto the leaving broker. Each is cancelled first, or
-   * the controller would keep waiting for that replica. The new target may change the replication factor, because the
-   * original reassignment may have done so too.
+   * the controller would keep waiting for that replica. A change of the replication factor is allowed, because the
+   * original reassignment may have requested one.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
 
-  /** Submits reassignments and returns those that the controller accepted. */
+  /**
+   * Submits reassignments and returns those that the controller accepted. A rejection throws ClusterError, unless its
+   * code is in `stalePlanErrors`.
+   */
   async #reassign<Wanted extends ReassignmentTarget>(
     wanted: readonly Wanted[],
     options = { allowReplicationFactorChange: false },
