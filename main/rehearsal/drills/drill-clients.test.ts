@@ -1,4 +1,4 @@
-// Tests a drill's copiers and consumer groups against one simulated broker.
+// Tests a drill's consumer groups and copiers (clients that copy one topic to another) against one simulated broker.
 
 import { expect, test } from 'vitest';
 import { singleBrokerSettings } from '../../../tests/fuzz/answers/single-broker.ts';

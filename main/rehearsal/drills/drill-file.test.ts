@@ -38,14 +38,14 @@ test('preserves integers beyond the safe range', () => {
   expect(topics[0]?.configs).toEqual({ 'retention.ms': '9223372036854775807' });
 });
 
-test('accepts CR line endings and Markdown fences, and reports tabs and no-break spaces', () => {
+test('accepts CR line endings and Markdown code fences, and rejects tab indentation and no-break spaces', () => {
   expect(plan(drill.replaceAll('\n', '\r')).name).toBe('my-drill');
   expect(plan(`\`\`\`yaml\n${drill}\`\`\`\n`).name).toBe('my-drill');
   expect(() => plan(drill.replace('  orders:', '\torders:'))).toThrow(/line [56]: there is a tab in the indentation/);
   expect(() => plan(drill.replace('teaches: ', 'teaches:\u00a0'))).toThrow(/line [34]: there is a no-break space/);
 });
 
-test('decodes a UTF-16 file, and gives the line number when a string lacks required quotes', () => {
+test('accepts a UTF-16 file, and reports the line of a string that needs quotes', () => {
   expect(plan(decodeTextFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
     'line 3: a string that contains ": " must be in quotes',

@@ -1,5 +1,5 @@
-// The schema and parser of YAML drill files. docs/drill.schema.json is generated from the schema. Errors give the line
-// and a fix. plan-drill.ts checks references to topics and roles.
+// The schema and parser of YAML drill files. docs/drill.schema.json is generated from the schema. References to topics,
+// clients and brokers are checked later, in plan-drill.ts.
 
 import * as v from 'valibot';
 import { drillChartKinds } from '../../contract/drill-views.ts';
@@ -42,7 +42,7 @@ const keys = v.union([
 const topic = v.strictObject({
   partitions: v.optional(positiveIntegerSchema, 1),
   replicationFactor: v.optional(positiveIntegerSchema, 3),
-  /** The initial leader of all partitions: `active controller`, `other voter` or `broker N`. */
+  /** The broker that initially leads all partitions, such as `active controller` or `broker 2`. */
   leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
   without: v.optional(brokerRoleSchema),
@@ -272,7 +272,7 @@ export const drillSchema = v.pipe(
     name: nameSchema,
     title: v.string(),
     teaches: v.string(),
-    /** An introduction to the drill that does not give away the answers to its `predict` questions. */
+    /** An introduction to the drill. It must not reveal the answers to the `predict` questions. */
     situation: v.optional(v.string()),
     story: v.string(),
     /**
@@ -287,7 +287,10 @@ export const drillSchema = v.pipe(
         brokers: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3),
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(configsSchema, {}),
-        /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
+        /**
+         * Whether to start a schema registry. It is also started if the drill has `registrars`, whatever this setting
+         * says.
+         */
         schemaRegistry: v.optional(v.boolean(), false),
         /**
          * The port of the first broker. Set it if a program has a hard-coded bootstrap address. By default, a free port
@@ -320,7 +323,7 @@ export type ExpectationBound = v.InferOutput<typeof bound>;
 export const actionNames = Object.keys(actions);
 export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
 
-/** An invalid drill file. Each problem gives the line, the mistake and a fix. */
+/** An invalid drill file. The error lists the problems that were found. */
 export class DrillFileError extends InvalidFileError {
   readonly code = 'BAD_DRILL';
   readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json gives editors completion';

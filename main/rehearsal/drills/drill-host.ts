@@ -27,7 +27,10 @@ export type DrillHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
   readonly runsDirectory: string;
-  /** The directory in which probes save their trials. A trial has the same file format as a drill run. */
+  /**
+   * The directory in which probes (fault tests of a user's program) save their trials, in the same format as drill
+   * runs.
+   */
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
@@ -38,10 +41,7 @@ export type DrillHostOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/**
- * A randomly chosen incident should not repeat one of this many most recent incidents. If it does, another is drawn, up
- * to `choicesMax` draws in total.
- */
+/** When choosing a random incident, try to avoid this many of the most recently run incidents. */
 const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 
@@ -116,7 +116,7 @@ export class DrillHost {
     }
   }
 
-  /** Aborts the current run and resolves when its faults are undone. */
+  /** Aborts the current run and resolves when that run has ended. */
   async stop(): Promise<void> {
     await this.#starting?.catch(() => undefined);
     this.#current?.run.abort();
@@ -254,7 +254,9 @@ export class DrillHost {
 type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
-/** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */
+/**
+ * The run id prefix for an incident that a user handles. It replaces the drill's name, which would reveal the cause.
+ */
 const incidentRunIdPrefix = 'incident-';
 
 /**
@@ -263,8 +265,8 @@ const incidentRunIdPrefix = 'incident-';
  */
 function needsTemporaryCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
-  // Each condition below rules out the current cluster. User programs do so because they need their exact topic names,
-  // and drills add a prefix to topic names on a shared cluster.
+  // Drills add a prefix to topic names on the current cluster. A user's program needs its exact topic names, so it
+  // always gets a temporary cluster.
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||

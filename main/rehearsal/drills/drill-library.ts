@@ -25,7 +25,7 @@ export class DrillLibrary {
     this.#directory = directory;
   }
 
-  /** Returns the plans that are not incidents. */
+  /** Returns the built-in drills, excluding the on-call exercises (incidents). */
   drills(): readonly DrillPlan[] {
     return this.plans().filter((plan) => plan.incident === null);
   }

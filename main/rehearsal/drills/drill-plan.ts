@@ -106,7 +106,7 @@ export type TopicPlan = {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** The preferred leader, or null to let the controller place the replicas. */
+  /** The preferred leader of all partitions, or null if the drill does not specify one. */
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */
   readonly rotateLeaders?: boolean;

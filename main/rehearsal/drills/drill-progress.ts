@@ -1,13 +1,10 @@
-// Prepares a run's progress updates for the page. Pure.
+// Filters and merges the progress updates of a drill run for the UI.
 
 import type { DrillProgress } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { mergeClientMarks } from '../timeline/drill-marks.ts';
 
-/**
- * When a drill runs on a temporary cluster, each progress update carries at most this many of that cluster's latest
- * journal events.
- */
+/** The maximum number of journal events in a progress update from a temporary cluster. The newest events are kept. */
 const temporaryClusterEventsMax = 300;
 
 export function filterViewByTopics(view: ClusterView, topics: readonly string[]): ClusterView {

@@ -51,7 +51,7 @@ export type DrillRunOptions = {
   /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
   readonly quotas?: QuotaChangeTracker;
   /**
-   * If true, aborting the run skips the cleanup and the reading of the logs. Use it for a cluster that is deleted after
+   * If true, aborting the run skips undoing its faults and reading the logs. Use it for a cluster that is deleted after
    * the run.
    */
   readonly skipsSettlingOnAbort?: boolean;
@@ -98,10 +98,7 @@ export class DrillRun {
   readonly #narrator: RunNarrator;
   readonly #progress = new RunProgress();
   #isAborted = false;
-  /**
-   * True once the run has reached its last phase, in which it stops its clients and computes the verdict. An abort must
-   * not interrupt that phase.
-   */
+  /** True once the run is only shutting down and computing its verdict. An abort is ignored from then on. */
   #isEnding = false;
   #nextSampleMs = 0;
 
@@ -132,7 +129,10 @@ export class DrillRun {
     });
   }
 
-  /** Ends the run at its next poll. The run still removes the faults that it injected. */
+  /**
+   * Requests that the run end early. Unless `skipsSettlingOnAbort` is set, the run still removes the faults that it
+   * injected.
+   */
   abort(): void {
     this.#isAborted = true;
   }

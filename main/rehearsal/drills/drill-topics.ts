@@ -15,7 +15,10 @@ export function listDisplayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];
 }
 
-/** Whether every partition of the drill has a leader and a full ISR. `ids` maps plan names to topic ids. */
+/**
+ * Whether every partition of the drill has a leader and a full ISR. `ids` maps the topic names in the drill file to
+ * topic ids.
+ */
 export function areTopicsReady(
   plan: Pick<DrillPlan, 'topics'>,
   prefix: string,

@@ -1,4 +1,4 @@
-// Value schemas shared by several drill file settings: names, durations and roles.
+// Value schemas shared by several drill file settings, such as names and durations.
 
 import * as v from 'valibot';
 
@@ -43,8 +43,8 @@ export function parseDurationMs(value: string | number): number {
 }
 
 /**
- * A schema for either a single value or an object of settings. Unlike a plain union, it validates only the form that
- * was written, so errors name the wrong setting instead of listing every alternative.
+ * Returns a schema that accepts either a single value or an object of settings. Unlike a plain union, it validates only
+ * the form that was written, so its errors name the invalid setting.
  */
 export function valueOrSettingsSchema<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
   value: Value,

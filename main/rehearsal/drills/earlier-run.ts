@@ -11,7 +11,7 @@ import { parseCopyOrigin } from '../clients/copier.ts';
 import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
-/** The information about earlier drill runs on the current cluster that is needed to clean up after them. */
+/** Looks up which topics on the current cluster belong to earlier drill runs, so that they can be deleted safely. */
 export type EarlierRunLookup = {
   /** Whether a drill created the topic with this id. */
   wasCreatedByDrill(topicId: string): boolean;

@@ -1,4 +1,4 @@
-// Every step name of version 0.1 must remain valid.
+// Checks that the step names of Highwater 0.1 remain valid.
 import { expect, test } from 'vitest';
 import type { DrillAction } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';

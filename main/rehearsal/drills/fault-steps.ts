@@ -12,7 +12,7 @@ import {
   valueOrSettingsSchema,
 } from './drill-values.ts';
 
-/** A fault as written in the file, with roles not yet resolved. */
+/** A fault step of a drill file, before its broker roles (such as "leader of orders-0") are resolved. */
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;

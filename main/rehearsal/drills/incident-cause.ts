@@ -1,5 +1,5 @@
-// Checks whether the changes made by an incident's steps have been undone. Unlike the clients' latency and lag, this
-// does not depend on the speed of the machine.
+// Checks whether the changes made by an incident's steps have been undone. Unlike a check of the clients' latency and
+// lag, the result does not depend on the speed of the machine.
 
 import type { ClusterView, JournalEvent } from '../../contract/views.ts';
 import type { DrillAction, PlannedStep } from './drill-plan.ts';
@@ -19,8 +19,8 @@ export type PostIncidentState = {
 };
 
 /**
- * Returns true only if every step of the incident is known to be undone. Returns false if a step is still in effect, or
- * if its state cannot be determined.
+ * Returns true only if every step of the incident is known to be undone. A step whose effect cannot be checked counts
+ * as not undone.
  */
 export async function isCauseRemoved(
   steps: readonly PlannedStep[],
@@ -34,8 +34,7 @@ export async function isCauseRemoved(
 
 async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
-    // These actions need no check here: `isCauseRemoved` has verified that all brokers are running and no fault is
-    // active.
+    // These actions either change nothing, or are covered by the checks of brokers and faults in `isCauseRemoved`.
     case 'broker':
     case 'rollingRestart':
     case 'fault':

@@ -1,5 +1,5 @@
-// Tracks when an incident affected its clients and when each signal first became visible. The report adds the diagnoses
-// and repairs of the person on call.
+// Tracks when an incident affected its clients and when each sign of its cause first appeared, and builds the
+// incident's report.
 
 import {
   areClientsHealthy,
@@ -21,7 +21,7 @@ const progressTimeoutMs = 15_000;
  * before they were affected.
  */
 const symptomTimeoutMs = 8000;
-/** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
+/** The time limit for each wait that decides whether a closed incident was fixed. */
 const closingMsMax = 120_000;
 /**
  * A slow producer counts as working once everything that it sent during a period of this length has been acknowledged,
@@ -41,8 +41,8 @@ export class IncidentWatch {
   #severity = 0;
   #observations: RunObservations | null = null;
   /**
-   * The time at which the last repair finished. It is used as the recovery time when the clients work again but stay
-   * slow, as on an overloaded machine. Null in all other cases.
+   * A fallback recovery time for clients that work again but stay slow, as on an overloaded machine. It is the time at
+   * which the incident was closed, or at which a repair finished after that.
    */
   #fixedMs: number | null = null;
 
@@ -161,8 +161,7 @@ export class IncidentWatch {
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isCorrect = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#faultTargets.includes(place);
-    // Only the user's final answer counts. If it is correct, this finds the earliest diagnosis from which all answers
-    // were correct.
+    // Find the first diagnosis after the last wrong one. There is none if the user's final diagnosis was wrong.
     const finalDiagnosis = diagnoses.slice(diagnoses.findLastIndex((each) => !isCorrect(each)) + 1)[0];
     return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: finalDiagnosis?.atMs ?? null };
   }

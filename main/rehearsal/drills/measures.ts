@@ -1,4 +1,4 @@
-// The names of the measurements in a verdict, by which a drill's expectations and questions refer to them.
+// The names of the metrics ("measures") that a drill's expectations and questions can refer to.
 
 const perClient = [
   'sent',

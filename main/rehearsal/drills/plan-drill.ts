@@ -1,5 +1,4 @@
-// Converts a drill file into a plan: durations in milliseconds, one action per step, and validated names. Every problem
-// is reported with its line.
+// Converts a drill file into an executable plan: durations in milliseconds, one action per step, and validated names.
 
 import { incidentCauses } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
@@ -11,7 +10,7 @@ import { planSteps } from './planning/steps.ts';
 import { planWait } from './planning/waits.ts';
 import type { BrokerRole } from './roles.ts';
 
-/** Parses a drill file and converts it to a plan. Throws DrillFileError, which lists every problem. */
+/** Parses a drill file and converts it to a plan. Throws DrillFileError if the file is invalid. */
 export function planDrill(text: string, where: string): DrillPlan {
   const located = parseDrillFile(text, where);
   const { file } = located;

@@ -56,7 +56,7 @@ export const disturbSchema = v.strictObject({
   program: text,
   by: v.picklist(probeFaultKinds),
   when: v.picklist(['before', 'after']),
-  /** Kafka's name of the request, like OffsetCommit. */
+  /** The name of the Kafka API, such as OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),
   /**
    * Set this for a request that the program sends only at startup. The drill then restarts the program to trigger the

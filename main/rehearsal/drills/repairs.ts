@@ -1,5 +1,5 @@
-// Performs the repairs that the person on call requests. A network, disk or clock repair clears only the faults of that
-// kind on that broker, and does nothing if there are none.
+// Performs the repairs that a user requests during an incident, such as restarting a broker or clearing its network
+// faults.
 
 import { faultKinds } from '../../core/fault-kinds.ts';
 import type { Fault } from '../../contract/views.ts';

@@ -1,5 +1,5 @@
-// Roles identify a step's broker by function, such as "leader of orders-0", so that a drill fits any cluster. A role is
-// resolved against the cluster view when the step begins.
+// A role identifies a broker by its function, such as "leader of orders-0", so that a drill fits any cluster. Roles are
+// resolved against the cluster's state when a step runs.
 
 import type { Random } from '../../runtime/runtime.ts';
 import type { ClusterView, PartitionView } from '../../contract/views.ts';
@@ -25,7 +25,9 @@ const kinds = {
   'in-sync follower': 'isrFollower',
 } as const;
 
-/** Returns the role, or an error message. A single word is a name defined with `as`. */
+/**
+ * Parses a broker role, or returns an error message. A single word other than `controller` is a name defined with `as`.
+ */
 export function parseBrokerRole(text: string): BrokerRole | string {
   const words = text.trim();
   const ofPartition = partitionRole.exec(words);
@@ -73,7 +75,7 @@ export function roleText(role: BrokerRole): string {
 
 export type RoleContext = {
   readonly view: ClusterView;
-  /** Brokers that were given a name with `as`. */
+  /** Broker ids by the names that earlier steps defined with `as`. */
   readonly remembered: ReadonlyMap<string, number>;
   readonly random: Random;
   /** Maps a topic name in the file to its name in the cluster. */

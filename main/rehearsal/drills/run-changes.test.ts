@@ -12,7 +12,7 @@ type Process = BrokerView['process'];
 
 const slowDisk = (brokerId: number, syncMs: number): Fault => ({ kind: 'slow-disk', brokerId, syncMs, writeMs: 0 });
 
-test('heal() and quota restoration undo only the changes that the run itself made', async () => {
+test("restore() undoes the run's own changes and keeps the user's changes", async () => {
   const cluster = new SimulatedCluster(3, 1);
   await cluster.startAll();
   const { world } = cluster;
@@ -122,7 +122,7 @@ test('heal() restarts a broker that was still stopping, and the run can make no 
   expect(() => own.control.addFault(slowDisk(1, 10))).toThrow('the run is over');
 });
 
-test('heal() starts all brokers concurrently, because each waits for a quorum majority', async () => {
+test('heal() starts all brokers concurrently, because each start waits for a quorum majority', async () => {
   const { processes, own } = votersUnderControl();
   for (const id of [1, 2, 3]) await own.control.kill(id);
   await own.heal();

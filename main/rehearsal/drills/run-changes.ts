@@ -15,7 +15,7 @@ type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: r
 
 export class RunChangeTracker {
   /**
-   * A ClusterControl that records changes and rejects them after `heal`. It lists and clears only this run's faults.
+   * A ClusterControl that tracks the run's changes. Its `listFaults` and `clearFaults` cover only this run's faults.
    */
   readonly control: ClusterControl;
   readonly #cluster: ClusterControl;
@@ -87,7 +87,10 @@ export class RunChangeTracker {
     }
   }
 
-  /** Clears the run's faults and restarts its brokers. Any later change is rejected. */
+  /**
+   * Clears the run's faults, and resumes or restarts the brokers that the run took down. The run can inject no faults
+   * afterwards.
+   */
   async heal(): Promise<void> {
     this.#isOver = true;
     await this.control.clearFaults();
@@ -151,7 +154,7 @@ export class RunChangeTracker {
   }
 }
 
-/** The drill's environment, together with the changes that the run has made to it. */
+/** The drill's environment, plus the tracker that undoes the run's changes. */
 export type RunEnvironment = DrillEnvironment & { readonly own: RunChangeTracker };
 
 function isDown(process: Broker['process']): boolean {

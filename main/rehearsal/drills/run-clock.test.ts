@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { RunClock } from './run-clock.ts';
 
-test('calls the poll callback while waiting, and stops waiting when it throws', async () => {
+test('a wait polls repeatedly, and fails if the poll callback throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   let pollCount = 0;
   const clock = new RunClock(world.runtimeFor(1).clock, () => {

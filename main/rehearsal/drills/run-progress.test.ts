@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RunProgress } from './run-progress.ts';
 
-test('publishes a step when it begins and when it ends, but not afterwards', () => {
+test('takeChanges includes a step while it runs and once more when it has ended', () => {
   const progress = new RunProgress();
   const index = progress.beginStep({ text: 'Kill the leader', kind: 'fault', startMs: 5 });
   expect(progress.takeChanges().steps).toMatchObject([{ index: 0, outcome: 'running' }]);
@@ -10,7 +10,7 @@ test('publishes a step when it begins and when it ends, but not afterwards', () 
   expect(progress.takeChanges().steps).toEqual([]);
 });
 
-test('a less important narration does not replace the current one until it has been shown for a minimum time', () => {
+test('a sentence of commentary is shown for a minimum time before a less important one replaces it', () => {
   const progress = new RunProgress();
   progress.narrate({ sentence: 'Broker 1 leads orders-0.', weight: 3 }, 1000);
   progress.narrate({ sentence: 'Broker 2 is back.', weight: 1 }, 2000);

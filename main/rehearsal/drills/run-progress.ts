@@ -1,4 +1,4 @@
-// The progress of a run: its steps, samples and current narration. Subscribers receive only the changes.
+// The progress of a run: its steps, samples and live commentary ("narration").
 
 import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from '../../contract/drill-views.ts';
 import type { NarratedSentence } from '../timeline/run-narrator.ts';
@@ -61,7 +61,10 @@ export class RunProgress {
     this.#published.steps = Math.min(this.#published.steps, index);
   }
 
-  /** Returns the changes since the last call. A running step is included until it has ended. */
+  /**
+   * Returns the current state, with the steps and samples added since the last call. A running step is returned on
+   * every call until it has ended.
+   */
   takeChanges(): Pick<DrillProgress, 'state' | 'narration' | 'steps' | 'samples' | 'isOver'> {
     const { steps, samples } = this.#published;
     const running = this.#steps.findIndex((step) => step.outcome === 'running');

@@ -55,7 +55,7 @@ export class RunStore {
         try {
           return [this.#summarized(this.read(file.slice(0, -runFileExtension.length)))];
         } catch {
-          // Skip a file that is truncated or is not a run file. Do not delete it.
+          // Skip a file that cannot be read or parsed, but do not delete it.
           return [];
         }
       });

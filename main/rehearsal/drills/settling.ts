@@ -21,7 +21,10 @@ const readBackMs = 30_000;
 /** How long to wait for a run's last events. Brokers send telemetry ten times per second. */
 export const telemetryDelayMs = 300;
 
-/** Returns the final logs of the drill's topics. Throws if a copier cannot finish its input or a log cannot be read. */
+/**
+ * Undoes the run's changes, stops its clients and returns the final logs of the drill's topics. Can throw, for example
+ * if a log cannot be read.
+ */
 export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
@@ -54,7 +57,7 @@ async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Pro
   }, drainMs);
 }
 
-/** Waits until all remaining input is copied, starting a new process where none is running. */
+/** Waits until the copiers have copied all remaining input. Throws on timeout. */
 async function untilCopied({ clients, clock }: FinishRunOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();

@@ -66,8 +66,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Save the `as` name as soon as the step's first broker is resolved. The role "other follower" excludes named
-          // brokers, and it may appear in this same step.
+          // Save the `as` name as soon as the step's first broker is resolved. The same step may also use the role
+          // "other follower", which must exclude this broker.
           if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };
@@ -127,7 +127,7 @@ export class StepRunner {
     registrar: (name: string) => this.#options.clients.registrars.get(name) ?? null,
   };
 
-  /** Returns the current state, against which conditions are checked. */
+  /** Returns the current state of the cluster and the clients, for checking wait conditions. */
   facts(baseline: RunObservations['baseline'] = emptyWaitBaseline): RunObservations {
     const { clock, recording } = this.#options;
     const roles = this.#roles();

@@ -1,4 +1,4 @@
-// Describes steps and conditions in sentences. Pure.
+// Describes a drill's steps and wait conditions in English.
 
 import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';

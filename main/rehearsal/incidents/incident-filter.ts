@@ -1,6 +1,6 @@
 // Filters the cluster view during an incident, so that screens and commands show only what an operator of a real
-// cluster would see. Everything that brokers report passes unchanged. Injected faults and process signals such as
-// SIGKILL, which only Highwater's supervisor knows about, are hidden until `lift` is called.
+// cluster would see. The incident's injected faults and process signals, such as SIGKILL, are hidden until `lift` is
+// called.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
@@ -26,7 +26,7 @@ export class IncidentFilter {
     this.#processes = processes;
   }
 
-  /** Wraps `control` so that the faults made through it stay hidden until `lift`. */
+  /** Wraps `control` so that the faults injected through it are hidden from the user. */
   over(control: ClusterControl): ClusterControl {
     return {
       start: (id) => control.start(id),

@@ -21,7 +21,7 @@ export type OnCallSessionOptions = {
   readonly places: IncidentTargets;
   /** Returns the time since the start of the run. */
   nowMs(): number;
-  /** Adds a note to the on-call lane of the timeline. */
+  /** Adds a note about the user's action to the run's timeline. */
   addNote(text: string): void;
   repair(repair: RepairKind, place: string): Promise<void>;
 };
@@ -78,7 +78,10 @@ export class OnCallSession {
     this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [place])}`);
   }
 
-  /** Resolves when the repair is done, whether or not it helped. */
+  /**
+   * Performs a repair and records the attempt. Resolves even if the repair did not fix the incident, and rejects if it
+   * could not be performed.
+   */
   async repair(repair: RepairKind, place: string): Promise<void> {
     this.#requireTarget(repairChoices[repair].at, place);
     this.notice();

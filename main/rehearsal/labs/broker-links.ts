@@ -1,5 +1,5 @@
-// Limits the bandwidth from brokers to their clients during a lab run. Without a limit, the lab's low traffic could
-// never saturate a broker. Each limit is injected as an ordinary fault, which the user can see and clear.
+// Limits the bandwidth from brokers to their clients during a lab run, so that the lab's low traffic can saturate a
+// broker. Each limit is an ordinary injected fault, which the user can see and clear.
 
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { KeyLabBrokers } from '../../contract/lab-views.ts';

@@ -30,13 +30,13 @@ const groupId = topic;
 const sampleMs = 500;
 const ratesMs = 2000;
 const readyMs = 20_000;
-/** A run ends automatically after this time. */
+/** The maximum duration of a run. */
 const runMsMax = 600_000;
 /** Once a fix by the user has drained the group's lag, the run ends after this delay. */
 const endDelayMs = 4000;
 /**
- * The consumers' session timeout. Their request timeout is a third of this value, and a fetch response needs that much
- * time on a saturated link.
+ * The consumers' session timeout. It is long because their request timeout is a third of it, and fetch responses are
+ * slow on a saturated link.
  */
 const sessionTimeoutMs = 15_000;
 

@@ -1,5 +1,5 @@
-// Sends a key stream at a steady rate with the Java producer's default settings, and reports the partition and offset
-// of each record.
+// Sends records at a steady rate with keys drawn from a distribution, and reports each record's partition and offset.
+// Its settings are based on the Java producer's defaults.
 
 import type { KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
 import { expandCompositeKeys } from './models/key-load.ts';

@@ -14,7 +14,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 
-/** `NONE`, the name of a Kafka error, or `UNREACHABLE` if no connection to the broker could be made. */
+/** `NONE` on success, otherwise an error name, such as a Kafka error or `UNREACHABLE`. */
 export type ProbeResponse = string;
 
 /** How long a write may wait for its replicas. */
@@ -124,7 +124,9 @@ function byTopic({ partitions }: PartitionsOfLeader): [string, number[]][] {
   return [...topics].map(([topic, own]) => [topic, own.map(({ partition }) => partition)]);
 }
 
-/** Runs a request for many partitions. If the whole request fails, every partition gets that failure. */
+/**
+ * Runs a request that covers many partitions. If the whole request fails, its error is reported for every partition.
+ */
 async function collectResponses(
   { leader, partitions }: PartitionsOfLeader,
   send: () => Promise<readonly (readonly [name: string, errorCode: number])[]>,

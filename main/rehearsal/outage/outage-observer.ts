@@ -50,19 +50,20 @@ type Responses = Map<string, ProbeResponse>;
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
 const quorumTimeoutMs = 10_000;
 /**
- * The time limit for each of the observer's waits, such as for brokers to be fenced or for the probe results to
- * stabilize.
+ * The time limit for the observer's long waits, such as for brokers to be fenced or for the probe results to stabilize.
  */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
 /** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
 const confirmingRounds = 3;
 /**
- * The maximum number of concurrent probes. Each needs its own connection, because a broker handles one request per
- * connection at a time.
+ * The maximum number of concurrent probes in a batch. Each needs its own connection, because a broker handles one
+ * request per connection at a time.
  */
 const connectionsMax = 64;
-/** Errors that occur only during a failover. A round of probes that contains one of them cannot confirm a failure. */
+/**
+ * Errors that indicate a failover in progress. A round of probes that contains one of them cannot confirm a failure.
+ */
 const transientResponses: ReadonlySet<ProbeResponse> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'NOT_LEADER_OR_FOLLOWER',

@@ -1,4 +1,4 @@
-// Collects a bounded number of latencies and computes their percentiles.
+// Collects latencies and computes their percentiles. Values after the first `latenciesMax` are ignored.
 
 const latenciesMax = 200_000;
 

@@ -1,4 +1,4 @@
-// Measures producer presets on request, interleaved in rounds, and keeps the latest result of each.
+// Benchmarks producer presets and keeps the latest result of each. The presets take turns over several rounds.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
@@ -36,7 +36,7 @@ type ProducerHandlers = Pick<
 >;
 
 const defaultSeconds = 3;
-/** The measuring time of each phase is divided among this many rounds. */
+/** The number of rounds into which the throughput and latency measurements are split. */
 const rounds = 3;
 const roundMsMin = 300;
 

@@ -1,5 +1,5 @@
 // Measures a producer preset on a running cluster: throughput at full speed and latency at a steady rate. Optionally,
-// it also kills the busiest leader and then reads back and counts every record.
+// it also kills a leader under load and then reads the topic back to check every record.
 
 import type {
   PresetBenchmarkPhase,

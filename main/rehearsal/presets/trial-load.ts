@@ -1,5 +1,5 @@
-// Generates the load of a preset measurement: one producer sends synthetic orders of a given size, at full speed or at
-// a steady rate. It tracks latencies, gaps between acknowledgements and, with a ledger, the outcome of each record.
+// Generates the load of a preset benchmark: one producer sends synthetic records of a given size, at full speed or at a
+// steady rate. It can also track each record's latency and outcome.
 
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -129,8 +129,8 @@ export class TrialLoad {
 }
 
 /**
- * Returns the part of a synthetic JSON record that follows its id. It is padded with English words, so that the record
- * has `recordBytes` bytes and compresses like real data.
+ * Returns the part of a synthetic JSON record that follows its id. It is padded with compressible text, so that the
+ * record has at least `recordBytes` bytes.
  */
 function orderFiller(recordBytes: number): string {
   const head = ',"customer":"customer-417","items":[{"sku":"HW-1042","quantity":2,"cents":1299}],"note":"';

@@ -13,7 +13,10 @@ const adminTimeoutMs = 10_000;
 const leadersTimeoutMs = 10_000;
 const pollMs = 50;
 
-/** Returns the trial topic's `min.insync.replicas`. Kafka's default of 1 would make acks=all as unsafe as acks=1. */
+/**
+ * Returns the benchmark topic's `min.insync.replicas`. With Kafka's default of 1, acks=all can succeed with a single
+ * replica.
+ */
 export function minInSyncReplicas(replicationFactor: number): number {
   return Math.max(1, replicationFactor - 1);
 }

@@ -1,4 +1,4 @@
-// Explains each cause that a probe can find, with a fix for the program's client library.
+// Explains each cause of failure that a probe can find in a user's program, and suggests a fix for its client library.
 
 import type { ProbeFinding } from '../../contract/probe-views.ts';
 import { capitalize } from '../timeline/format.ts';

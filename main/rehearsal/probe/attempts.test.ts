@@ -50,7 +50,7 @@ test('one lost record fails a trial, whereas a stall must occur twice', () => {
   expect(outcomeOf(stalled, stalled)).toBe('broken');
 });
 
-test('a trial passes if the program exits on a failed write and then resumes', () => {
+test('a trial can pass even if the program exited and was restarted during it', () => {
   expect(outcomeOf({ ...sound, ended: 7 })).toBe('sound');
 });
 

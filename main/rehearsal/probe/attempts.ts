@@ -1,4 +1,4 @@
-// Decides how often a trial is repeated, and combines its attempts into one result. Pure.
+// Decides how often a probe repeats a trial (one fault at one request), and combines the attempts into one result.
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/judge.ts';
@@ -33,8 +33,8 @@ const wordsMax = 240;
 const attemptsMax = 8;
 const raceAttempts = 3;
 /**
- * How often a trial must fail before it is no longer repeated. Repeating it measures how reproducible a new bug is,
- * which the generated regression drill needs. A stall counts as a failure only after this many occurrences.
+ * A trial that reveals a new bug is repeated until it has failed this many times, to estimate how reproducible the bug
+ * is. A stall counts as a failure only after this many occurrences.
  */
 const confirmingFailures = 2;
 
@@ -58,7 +58,7 @@ export function needsAnotherAttempt(
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
   // Keep trying if the program may commit too early and writes its output outside Kafka. The probe cannot delay such
-  // writes as it can Produce requests, so a loss depends on lucky timing.
+  // writes, so provoking a loss depends on timing.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
@@ -74,8 +74,8 @@ export function combineAttempts(
   const [lost, twice] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
   const struck = attempts.filter(({ struckMs }) => struckMs !== null);
   const stalls = attempts.filter(({ stoodStill }) => stoodStill);
-  // One lost or duplicated record proves a failure. A stall is detected only by a timeout, so it counts as a failure
-  // once it has happened twice.
+  // One record that violates the guarantee proves a failure. A stall is detected only by a timeout, so it must happen
+  // twice to count.
   const stoodStill = stalls.length >= confirmingFailures;
   const violations = attempts.filter((attempt) => violates(attempt, promise));
   const [failed] = [...violations, ...(stoodStill ? stalls : [])];
@@ -133,7 +133,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-/** Returns the truncated message of a log line, which may be JSON. */
+/** Extracts the message from a plain or JSON log line, and shortens it if it is long. */
 function extractMessage(line: string): string {
   let words = line;
   try {

@@ -18,35 +18,35 @@ const traits: ProgramTraits = {
   onlyProduces: false,
 };
 
-test("diagnoses commits-first if a lost record's offset was committed before the program was killed", () => {
+test('the cause is "commits-first" if a lost record\'s offset was committed before the program was killed', () => {
   expect(lost(killed, { commits: [commit(99, 6), commit(400, 9)] })).toBe('commits-first');
 });
 
-test('diagnoses commits-first if a share consumer acknowledged a lost record before it was killed', () => {
+test('the cause is "commits-first" if a share consumer acknowledged a lost record before being killed', () => {
   const moment = { ...killed, api: 'ShareAcknowledge' };
   expect(lost(moment, { commits: [commit(99, 6, { firstOffset: 5 })] })).toBe('commits-first');
 });
 
-test('diagnoses starts-at-end if the record was lost in a partition that had no committed offset', () => {
+test('the cause is "starts-at-end" if a record was lost in a partition that had no committed offset', () => {
   expect(lost(killed, { commits: [commit(400, 9)] })).toBe('starts-at-end');
 });
 
-test("diagnoses unknown-loss if the program's commits do not explain a lost record", () => {
+test('the cause is "unknown-loss" if the program\'s commits do not explain a lost record', () => {
   expect(lost(killed, { commits: [] })).toBe('unknown-loss');
   expect(lost(killed, { commits: [commit(50, 3), commit(400, 9)] })).toBe('unknown-loss');
 });
 
-test('diagnoses goes-on-after-errors if the program committed an offset after a failed write', () => {
+test('the cause is "goes-on-after-errors" if the program committed an offset after a failed write', () => {
   const failing: ProbeMoment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
   expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
-test('diagnoses weak-acks if a result with acks=1 is lost together with its leader', () => {
+test('the cause is "weak-acks" if a write with acks=1 is lost when the leader dies', () => {
   const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
   expect(lost(moment, { producers: [{ acks: 1, isIdempotent: false }] })).toBe('weak-acks');
 });
 
-test('diagnoses duplicates as not-idempotent after a lost response, and as two-writes after a kill', () => {
+test('duplicates have the cause "not-idempotent" after a lost response, and "two-writes" after a kill', () => {
   const producers = [{ acks: -1, isIdempotent: false }];
   expect(twice({ disturbance: 'drop', api: 'Produce', when: 'after' }, { producers })).toBe('not-idempotent');
   expect(twice(killed, { producers })).toBe('two-writes');

@@ -13,10 +13,7 @@ export type ProbeEvidence = {
   readonly commits: readonly ObservedCommit[];
   /** The settings with which the program writes its results. */
   readonly producers: readonly ProducerSettings[];
-  /**
-   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
-   * intercepted.
-   */
+  /** The wall-clock time at which the program was killed, or else at which the fault began. */
   readonly lastMs: number;
 };
 

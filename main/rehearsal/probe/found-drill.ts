@@ -1,4 +1,4 @@
-// Converts a probe trial that a program failed into a drill file, which serves as the program's regression test.
+// Generates drill files from the results of a probe. Such a drill serves as a regression test for the user's program.
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
@@ -14,13 +14,13 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
 };
 
 /**
- * A generated drill repeats its fault until the probability of missing the bug is below this value, but at most
- * `triesMax` times.
+ * The target probability that a generated drill misses the bug. It determines how often the drill repeats its fault, up
+ * to `triesMax` times.
  */
 const missRate = 0.002;
 const triesMax = 40;
 
-/** Returns the drill for the first trial of the first finding, or null if there are no findings. */
+/** Returns a drill that reproduces the report's first finding, or null if there are no findings. */
 export function generateDrillForFirstFinding(
   report: ProbeReport,
   plan: ProgramPlan,

@@ -1,5 +1,5 @@
-// Captures each trial ("moment") of a probe as a replayable run: the cluster, the program's processes and the program's
-// progress.
+// Records each trial of a probe as a run that can be replayed. A trial injects one fault into the user's program, and
+// is also called a "moment".
 
 import type {
   ClientTimelineEvent,

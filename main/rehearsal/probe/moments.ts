@@ -1,11 +1,11 @@
-// Lists the trials ("moments") of a probe, starting with those most likely to lose or duplicate records. Each injects
-// one fault before or after one kind of request.
+// Lists the trials ("moments") of a probe. A trial injects one fault into the user's program before or after one kind
+// of request.
 
 import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
 /**
- * The APIs that decide whether a record is lost or duplicated. Faults at these requests are the most likely to expose a
- * bug in the program.
+ * The APIs that commit offsets or write output. Faults at these requests are the most likely to expose lost or
+ * duplicated records.
  */
 const decisive = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
 /** Routine APIs that client libraries call continuously and retry transparently. */
@@ -102,8 +102,8 @@ export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;
-  // A lost Produce response makes the producer resend its batch. This trial is therefore required only if the guarantee
-  // forbids duplicates.
+  // A lost Produce response makes the producer resend its batch, which can cause duplicates. So this trial is required
+  // only if the guarantee forbids duplicates.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 

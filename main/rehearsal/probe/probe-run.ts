@@ -38,14 +38,14 @@ export type ProbeRunOptions = {
   readonly observer?: ProbeObserver;
 };
 
-/** Receives callbacks while a probe's trials run. */
+/** Receives callbacks while a probe runs. */
 export type ProbeObserver = {
   trying(): void;
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
-   * Called after each trial. `struckMs` is the wall-clock time at which a broker intercepted the targeted request, or
-   * null if the program never sent it.
+   * Called after each trial. `struckMs` is the wall-clock time at which the fault began, or null if it could not be
+   * injected.
    */
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
@@ -173,7 +173,7 @@ export class ProbeRun {
     return { attempts, result };
   }
 
-  /** The trial that is most likely to lose a record if the program commits before it writes its output. */
+  /** The trial that tests whether committing before writing the output loses records. */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
     return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
@@ -194,8 +194,8 @@ export class ProbeRun {
   }
 
   /**
-   * If the program's committed offsets move backwards, returns a reason for an undecided verdict. Such commits make a
-   * loss possible, but do not prove one. Returns null if there are none or they are harmless.
+   * Returns why the verdict is undecided if the program's committed offsets move backwards. That makes a loss possible
+   * but does not prove one. Returns null if the offsets do not move backwards, or if that is harmless.
    */
   get #backwardCommitsReason(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';

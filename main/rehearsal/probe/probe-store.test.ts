@@ -6,7 +6,7 @@ import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
 import { createProgramPlan } from '../program/program-plan.ts';
 
-test('keeps the last ten probes with their runs, and leaves foreign files alone', () => {
+test('keeps the last ten probes with their runs, and does not delete unrelated files', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/probes');
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));

@@ -19,8 +19,8 @@ import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
 const listOffsetsTimeoutMs = 5000;
 
 /**
- * Returns the cluster that a probe needs. It has no schema registry at first, because one is started later if the
- * program needs it.
+ * Returns the requirements for a probe's cluster. A schema registry is not among them, because it is started later if
+ * the program needs one.
  */
 export function probeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
   return { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false, port: port ?? undefined };
@@ -59,9 +59,7 @@ export async function createProbeTopics(
   }
 }
 
-/**
- * Throws if a partition contains records. Also throws if a partition cannot be read, because it might contain records.
- */
+/** Throws if a partition's end offset is above zero or cannot be read. */
 async function requireUnused(
   client: ClusterClient,
   clock: Clock,

@@ -1,4 +1,4 @@
-// Reconstructs what happened to one lost record, from the time it was sent until the fault was injected.
+// Reconstructs when a lost record was sent and committed, relative to the injected fault.
 
 import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/record-feed.ts';
@@ -8,10 +8,7 @@ type StoryEvidence = {
   readonly records: ReadonlyMap<string, InputRecord>;
   /** Returns the wall-clock time of the first commit past a record, or null if none was observed. */
   readonly committedMs: (record: InputRecord) => number | null;
-  /**
-   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
-   * intercepted.
-   */
+  /** The wall-clock time at which the program was killed, or else at which the fault began. */
   readonly disturbedMs: number;
 };
 

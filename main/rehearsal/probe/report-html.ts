@@ -1,5 +1,4 @@
-// Renders a probe's report as a self-contained HTML file without scripts: the program's requests in order, the result
-// of disturbing each, and the recommended fixes.
+// Renders a probe's report as a self-contained HTML file without scripts.
 
 import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
@@ -47,7 +46,7 @@ function findingHtml({ title, why, advice, moments }: ProbeFinding, report: Prob
   return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
-/** Draws the timeline of one lost record, taken from the first trial in the findings that has such a timeline. */
+/** Draws the timeline of one lost record, if any failed trial has such a timeline. */
 function storyHtml({ findings, moments }: ProbeReport): string {
   const found = findings
     .flatMap((finding) => finding.moments.map((index) => moments[index]))

@@ -8,7 +8,7 @@ import { describeProbeTrial } from '../timeline/probe-words.ts';
 type StoryStep = {
   readonly title: string;
   readonly detail: string;
-  /** The time since the record was sent, or null if it was not observed. */
+  /** The time from sending the record to this step, or null if it is unknown. */
   readonly afterMs: number | null;
   readonly kind: 'normal' | 'fault' | 'missing';
 };

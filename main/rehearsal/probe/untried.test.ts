@@ -25,7 +25,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
     /the program repeated none of its requests/,
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
-])('whyNotDisturbed returns the right reason, or null, for %s', (_what, change, reason) => {
+])('explainNoFaultInjected returns the expected reason, or null, for %s', (_what, change, reason) => {
   const explanation = explainNoFaultInjected({ ...nothing, ...change });
   if (reason === null) expect(explanation).toBeNull();
   else expect(explanation).toMatch(reason);
@@ -42,7 +42,7 @@ test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
   ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
-])('whyUndecided returns the right reason, or null, when %s', (_what, change, reason) => {
+])('explainInconclusiveProbe returns the expected reason, or null, when %s', (_what, change, reason) => {
   const gaps = { results: [passed], left: [], promise: 'at-least-once', isSelection: false, isAborted: false } as const;
   expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
     reason === null ? null : expect.stringMatching(reason),

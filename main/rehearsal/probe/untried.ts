@@ -1,4 +1,4 @@
-// Detects a probe that did not run the trials that a pass requires. Pure.
+// Explains why a probe's trials are not enough to show that the program keeps its guarantee.
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
@@ -28,7 +28,10 @@ export type ProbeEvidenceGaps = {
   readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
-  /** Whether the user selected the trials with `--only`. If so, every selected trial must run for the probe to pass. */
+  /**
+   * Whether the user selected the trials with `--only`. If so, the probe cannot pass while a selected trial is left
+   * untried.
+   */
   readonly isSelection: boolean;
   readonly isAborted: boolean;
 };

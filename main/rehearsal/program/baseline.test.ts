@@ -12,12 +12,12 @@ import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
-test('chooseControls resends records only if the number of outputs varies between input records', () => {
+test('chooseRecordsToResend selects records only if the number of outputs varies between input records', () => {
   expect(chooseRecordsToResend([record(1, one), record(2, one)])).toEqual([]);
   expect(chooseRecordsToResend([record(1, one), record(2, [])])).toHaveLength(2);
 });
 
-test('learnPatterns accepts a filtering program if resent records produce the same number of outputs again', () => {
+test('learnOutputPatterns accepts a filtering program if resent records produce the same number of outputs again', () => {
   const learned = learnOutputPatterns([
     record(1, one, { control: record(8, one) }),
     record(2, [], { control: record(9, []) }),
@@ -25,12 +25,12 @@ test('learnPatterns accepts a filtering program if resent records produce the sa
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
-test('a program that drops records at random is too irregular to judge', () => {
+test('learnOutputPatterns reports an irregularity if a resent record has output but the original had none', () => {
   const { irregularity } = learnOutputPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('learnPatterns does not mistake a duplicate at startup for a program that writes two results per record', () => {
+test('learnOutputPatterns does not mistake a duplicate at startup for a program that writes two results per record', () => {
   const learned = learnOutputPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
@@ -58,12 +58,12 @@ test('commitsOutOfOrder detects committed offsets that repeatedly move backwards
   expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
 });
 
-test('a slow program start extends every time limit that includes a restart', () => {
+test('a slow program start extends the start, stall and silence timeouts', () => {
   const patience = deriveProgramTimeouts(measureTimes([record(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
-test('a write is held for longer than the commit interval if the program commits on a timer', () => {
+test('Produce requests are held for longer than the commit interval if the program commits on a timer', () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);

@@ -1,5 +1,5 @@
-// Analyzes the program's run without faults: how many results each input record has, how long the program takes, and
-// whether it commits offsets before their results exist.
+// Analyzes how a user's program behaves without faults: how many output records ("results") each input record has, how
+// long processing takes, and whether offsets are committed before the output exists.
 
 import { countByTopic, handlingMs, isSamePattern, lacksResults } from './judge.ts';
 import type { RecordEvidence, ResultCounts } from './judge.ts';
@@ -26,7 +26,7 @@ const controlsPerPattern = 4;
  */
 const clockErrorMs = 2;
 /**
- * The number of separate early commits that count as evidence. A single one may be a measuring error on a busy machine.
+ * The number of suspicious commits that counts as evidence. A single one may be a measuring error on a busy machine.
  */
 const earlyCommitsMin = 2;
 
@@ -43,8 +43,8 @@ export function chooseRecordsToResend(records: readonly RecordEvidence[]): reado
 }
 
 /**
- * Learns how many outputs per topic an input record normally produces. Each distinct set of counts is one "pattern". If
- * a resent record produced different output, `irregularity` describes it, and missing output then proves no loss.
+ * Learns how many outputs per topic an input record normally produces. Each distinct set of counts is one "pattern".
+ * `irregularity` is set if the output is not repeatable, in which case missing output does not prove a loss.
  */
 export function learnOutputPatterns(records: readonly RecordEvidence[]): {
   readonly patterns: readonly ResultCounts[];

@@ -21,10 +21,7 @@ export class CommittedPositions {
     this.#requests = requests;
   }
 
-  /**
-   * Fetches the offsets of every group. If a coordinator is unavailable, that group's previous offsets are kept until
-   * the next call.
-   */
+  /** Fetches the offsets of every group. If that fails for a group, its previous offsets are kept. */
   async refresh(): Promise<void> {
     await Promise.allSettled(
       [...this.#requests.groups].map(async ([group, kind]) => {

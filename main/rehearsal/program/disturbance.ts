@@ -1,6 +1,5 @@
-// Injects one fault into a program. Most faults wait until a broker intercepts the chosen request, and then kill or
-// freeze a process, or drop or delay the message. Any process that the fault kills or freezes is restarted or resumed
-// afterwards.
+// Injects one fault into a user's program, for example by killing it or dropping a message when it sends a chosen
+// request. A process that the fault kills or freezes is restarted or resumed afterwards.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
@@ -10,7 +9,7 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 import type { InputRecord } from './record-feed.ts';
 
 export type InjectedFault = {
-  /** The wall-clock time at which the fault hit the program. */
+  /** The wall-clock time at which the fault began. */
   readonly atMs: number;
   /** Set if the fault did not have its intended effect. It gives the reason. */
   readonly doubt?: string;
@@ -110,9 +109,9 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // Before the kill, keep the Produce requests held until the program commits a record whose output is missing. A
-    // program that does not wait for its writes then fails reliably. Records that the program filters out also have no
-    // output, so their number is the baseline.
+    // Hold the Produce requests until the program commits a record whose output is missing, or until the timeout. The
+    // kill then reliably exposes a program that does not wait for its writes. Filtered records also have no output, so
+    // count those first and wait for one more.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
@@ -232,8 +231,8 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
 }
 
 /**
- * Writes a record that no program can parse, followed by ordinary records. If the program gets stuck on it, the probe
- * commits past the record for the program. Being stuck loses no data, so it is reported as a note and not as a failure.
+ * Writes a malformed record, followed by ordinary records. If the program gets stuck on it, the probe commits the next
+ * offset on the program's behalf. Being stuck loses no data, so it is reported as a note and not as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
   const { feed, ledger, instances, positions, patience, times } = program;

@@ -17,12 +17,9 @@ export type FeedPaceInput = {
 };
 
 const burst = 3;
-/** A program that needs longer than this per record gets one record at a time. */
+/** If a program needs longer than this per record, records are written one at a time instead of in bursts. */
 export const slowPaceMs = 400;
-/**
- * A partition with a stuck backlog gets more records after `starvedPeriods * idleMs`, even if the program is busy with
- * other partitions.
- */
+/** If a partition has received no record for this many times `idleMs`, it gets more despite its backlog. */
 const starvedPeriods = 5;
 
 export function countRecordsToWrite(inputPartition: InputPartition, input: FeedPaceInput): number {

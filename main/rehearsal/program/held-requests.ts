@@ -1,4 +1,5 @@
-// Makes the brokers hold the program's next request of one kind, or the response to it.
+// Makes the brokers hold back a request from the user's program, or the response to it, so that a fault can be injected
+// at that point.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
@@ -37,8 +38,8 @@ export class BrokerFaults {
   }
 
   /**
-   * Whether one of the faults has ended by itself. An error fault does so once it has failed the configured number of
-   * requests.
+   * Whether any of the faults is no longer active. For example, an error fault ends once it has failed the configured
+   * number of requests.
    */
   get hasEnded(): boolean {
     return this.active.length < this.#ids.size;
@@ -118,7 +119,7 @@ function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => Active
   return () => timer.cancel();
 }
 
-/** Waits for a request that the program sends regularly. The time that a process needs to start is not counted. */
+/** Waits for the program to connect and then to send the awaited request. Returns false on timeout. */
 export async function awaitRequest(program: ProgramUnderTest, hasArrived: () => boolean): Promise<boolean> {
   const { startMs, reachMs } = program.patience;
   await program.pollUntil(() => hasArrived() || program.isConnected, startMs);

@@ -18,7 +18,7 @@ export type CommandOutcome = {
   readonly lines: readonly string[];
   /** Describes how the command failed, including its last output. Null if it exited with code 0. */
   readonly failure: string | null;
-  /** Whether the command does not exist or is not executable, in which case repeating it cannot help. */
+  /** Whether the command could not be started, for example because it does not exist. Retrying it would not help. */
   readonly isMissing: boolean;
 };
 
@@ -35,7 +35,7 @@ export class HelperCommands {
     this.#options = options;
   }
 
-  /** Runs a command to its end, and kills it after `timeoutMs`. Never rejects. */
+  /** Runs a command, and kills it if it takes longer than `timeoutMs`. A failure is reported in the outcome. */
   run(command: readonly string[], timeoutMs: number, more: PlaceholderValues = {}): Promise<CommandOutcome> {
     if (this.#isStopped) return Promise.resolve({ lines: [], failure: 'the run has ended', isMissing: false });
     const { clock, programs, plan, values } = this.#options;

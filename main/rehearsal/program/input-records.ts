@@ -1,4 +1,4 @@
-// Builds the key, value and headers of an input record from the plan's templates and the topic's schemas. Pure.
+// Builds the key, value and headers of an input record from the plan's templates and the topic's schemas.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -31,7 +31,7 @@ export function recordTexts({ record, key, ids }: Templates, identity: RecordIde
   return { key: fill(key, identity), value: fill(template, identity) };
 }
 
-/** The returned function throws ClusterError if a record does not fit its schema. */
+/** Returns an encoder for input records. The encoder throws ClusterError if a record does not fit its schema. */
 export function createRecordEncoder(
   plan: Templates,
   schemas: InputSchemas | undefined,

@@ -26,11 +26,11 @@ type Instance = {
   readonly startedMs: number;
   readonly gone: Promise<void>;
   isGone: boolean;
-  /** Whether the process was killed deliberately. */
+  /** Whether the process was deliberately killed or terminated. */
   isUnwanted: boolean;
 };
 
-/** The initial delay before a restart. It doubles, up to a maximum, each time the process exits soon after starting. */
+/** The base delay before a restart. It doubles, up to a maximum, each time the process exits soon after starting. */
 const restartMs = 150;
 const restartMsMax = 4000;
 const linesKept = 12;
@@ -135,7 +135,7 @@ export class ProgramInstances {
     }
   }
 
-  /** Returns false if the platform cannot freeze processes. */
+  /** Sends SIGSTOP to all processes. Returns false if that fails, for example on a platform without signals. */
   freeze(): boolean {
     return this.#signalAll('SIGSTOP');
   }

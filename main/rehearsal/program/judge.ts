@@ -1,9 +1,9 @@
 // Determines whether the program lost, duplicated or reordered each input record.
 //
-// A record's results are compared with the program's output without faults. For most records, the result counts from
-// the run without faults are enough. A record with other counts may have been filtered, or may have a different
-// fan-out, so it is compared with a "control copy" (`control`): an input record with the same number and a new id,
-// which is sent after the fault is over. Control copies are unrelated to Kafka's control records.
+// A record's output is compared with the output counts seen without faults. If the counts differ, the program may
+// simply filter or fan out this record. The record is then sent again under a new id after the fault is over, and the
+// output of that copy shows what to expect. The code calls this copy a "control", as in an experiment. It is unrelated
+// to Kafka's control records.
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 
@@ -28,8 +28,8 @@ export type RecordEvidence = {
    */
   readonly results: readonly JudgedResult[];
   /**
-   * True once no more output is expected: the program has committed past the record, and the probe has read all output
-   * up to that commit.
+   * True once no more output is expected: the program has moved past the record, and all output up to that point has
+   * been read.
    */
   readonly isFinished: boolean;
   readonly control: RecordEvidence | null;
@@ -77,8 +77,8 @@ export function judgeRecord(record: RecordEvidence, rules: JudgingRules): Record
   if (control === null) return { state: 'needs control' };
   const expected = countByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // If the resent copy produced no output, the program may deduplicate by content. Expect the output counts from the
-  // run without faults instead, if the record matches any.
+  // If the resent copy produced no output, the program may deduplicate by content. Prefer the matching output counts
+  // from the run without faults in that case.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
@@ -129,8 +129,8 @@ export function isSamePattern(one: ResultCounts, other: ResultCounts): boolean {
 }
 
 /**
- * Whether some of a record's expected output is missing. Returns false if the record has output in an unexpected topic,
- * such as a dead-letter topic, because it was then diverted and not lost.
+ * Whether some of a record's expected output is missing. A record with output in an unexpected topic, such as a
+ * dead-letter topic, counts as diverted rather than lost.
  */
 export function lacksResults(actual: ResultCounts, expected: ResultCounts): boolean {
   const isDiverted = [...actual.keys()].some((topic) => !expected.has(topic));
@@ -178,7 +178,7 @@ function describeRecord(record: RecordEvidence, expected: number): RecordOutcome
 }
 
 /**
- * Counts the input records whose output overtook the output of an earlier record. Only records with the same input
+ * Counts the input records whose output was written before that of an earlier record. Only records with the same input
  * partition and output partition are compared.
  */
 function countOutOfOrder(records: readonly RecordEvidence[]): number {

@@ -1,5 +1,5 @@
-// Removes a program's dead or frozen members from their groups, as the coordinator would after session.timeout.ms.
-// Otherwise a probe would wait 45 s for the session timeout in every trial.
+// Finds a program's groups, and lists or removes their members. Removing a dead or frozen member saves waiting for its
+// session timeout, which is 45 s by default.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';

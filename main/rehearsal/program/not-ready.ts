@@ -1,9 +1,9 @@
-// Explains why a program cannot be observed.
+// Diagnoses why a user's program did not start processing records.
 
 import { exitText } from './instances.ts';
 import type { ObservedProgram } from './observed-program.ts';
 
-/** The program cannot be observed, because it does not start or its results cannot be found. */
+/** The program cannot be tested, for example because it does not start or its output cannot be found. */
 export class ProgramNotReadyError extends Error {
   override readonly name = 'ClusterError';
   readonly code = 'PROGRAM_NOT_READY';
@@ -14,7 +14,9 @@ export class ProgramNotReadyError extends Error {
   }
 }
 
-/** `commandFailure` describes a failing `send` or `check` command. */
+/**
+ * Returns an error with the most likely reason. `commandFailure` describes a failed `send` or `check` command, if any.
+ */
 export function explainNotReady(
   { instances, plan, conversation, results }: ObservedProgram,
   waitedMs: number,

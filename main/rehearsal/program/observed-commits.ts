@@ -1,5 +1,4 @@
 // Extracts offset commits and share acknowledgements from decoded requests, and finds the one that covers a record.
-// Pure.
 
 import type { MessageField } from '../../contract/request-views.ts';
 
@@ -36,8 +35,8 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
 }
 
 /**
- * Returns the commit after which all groups had committed past the record. Only groups that commit on the record's
- * partition are considered. Returns null if there is none, or if one of them has not passed the record yet.
+ * Returns the commit by which the last group moved past the record. Only groups that commit on the record's partition
+ * are considered. Returns null if there is no such group, or if one has not passed the record yet.
  */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],

@@ -1,5 +1,4 @@
-// The subset of ProgramUnderTest that is used by the code that observes the program's startup and waits for its
-// results.
+// Declares the part of ProgramUnderTest that its helper modules depend on.
 
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProgramTimes } from './baseline.ts';

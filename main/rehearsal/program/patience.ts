@@ -16,8 +16,8 @@ export type ProgramTimeouts = {
   /** How long a new process may take to start. */
   readonly startMs: number;
   /**
-   * How long a Produce request is held, so that a program that commits without waiting for the write has time to commit
-   * first.
+   * How long Produce requests are held before a kill. This gives a program that does not wait for its writes time to
+   * commit first.
    */
   readonly overtakeMs: number;
   /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */
@@ -31,7 +31,7 @@ export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, p
 export const timerCommitFromMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
-/** The longest time that a Produce request is held. The request must be released before the client gives up on it. */
+/** The upper limit of `overtakeMs`. A held request must be released before the client gives up on it. */
 const overtakeMsMax = 45_000;
 
 export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): ProgramTimeouts {

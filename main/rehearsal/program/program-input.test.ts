@@ -48,11 +48,14 @@ test.each([
   for (const id of second) expect(id).toMatch(form);
 });
 
-test.each([0, 6_999_000, 1_800_000_123_456])('the digits of a text id fit a 32-bit integer at time %i', (wallMs) => {
-  const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
-  expect(digits).toBeLessThan(2 ** 31);
-  expect(digits % 100_000).toBe(99_999);
-});
+test.each([0, 6_999_000, 1_800_000_123_456])(
+  'the number in a text id fits a 32-bit integer when the clock reads %i',
+  (wallMs) => {
+    const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
+    expect(digits).toBeLessThan(2 ** 31);
+    expect(digits % 100_000).toBe(99_999);
+  },
+);
 
 test('a resent record gets a new id that equals the original id modulo 10, 15 and 100,000', () => {
   const idOf = createRecordIds('integer', 1_800_000_000_000, []);
@@ -66,7 +69,7 @@ test("text ids do not reuse an earlier run's id, even one that is embedded in a 
   expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
-test('sequential ids start at record-00001, and creating them throws if an earlier run left such an id', () => {
+test('sequential ids start at record-00001, and are rejected if an earlier run left such an id', () => {
   expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
   expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });

@@ -61,8 +61,8 @@ export class ProgramIo {
   }
 
   /**
-   * Prepares the cluster and the sink for the program's first start. `onPoll` is called while the reset command runs,
-   * and can throw to end the wait. Throws ClusterError.
+   * Prepares everything that the program needs before its first start, and runs the `reset` command. `onPoll` is called
+   * while that command runs, and can throw to end the wait.
    */
   async open(onPoll: () => void): Promise<void> {
     const { world, plan } = this.#options;

@@ -58,7 +58,7 @@ export const defaultKeyTemplate = '{id}';
 type Topics = string | readonly string[];
 type PlainSetting = Exclude<keyof ProgramPlan, 'name' | 'command' | 'from' | 'to' | 'inputs' | 'outputs'>;
 
-/** A program's settings as the user gives them, with the optional ones omitted. */
+/** A program's settings as the user gives them, before defaults are filled in. */
 export type ProgramSettings = {
   readonly command: readonly string[];
   readonly from?: Topics | undefined;

@@ -42,16 +42,19 @@ export type ProgramUnderTestOptions = {
 const pollMs = 40;
 const positionsEveryMs = 150;
 /**
- * A single poll uses up at most this much of a wait's time limit. Any excess is blamed on an overloaded machine and not
- * on the program.
+ * A single poll counts for at most this long against a wait's time limit. Any excess is attributed to an overloaded
+ * machine and not to the program.
  */
 const countedPollMsMax = 400;
 const startMsMax = 120_000;
-/** Before counting duplicates, wait until the program has written no output for at least this long. */
+/** Before counting duplicates, wait for a pause of at least this length in the program's output. */
 const quietMs = 350;
 /** A wait ends after this multiple of its stall timeout, even if the program keeps making progress. */
 const stallPeriodsMax = 4;
-/** Matches topics that never hold a program's output: internal topics, `_schemas` and Kafka Streams changelogs. */
+/**
+ * Matches internal topics, `_schemas` and Kafka Streams changelogs. Unless declared as output topics, they are not
+ * searched for the program's output.
+ */
 const stateTopic = /^_|-changelog$/;
 
 export class ProgramUnderTest implements ObservedProgram {
@@ -70,7 +73,7 @@ export class ProgramUnderTest implements ObservedProgram {
   times: ProgramTimes = assumedTimes;
   /** The program's behavior without faults. Null until `start` has measured it. */
   baseline: Baseline | null = null;
-  /** The records that the latest `drain` waited for. */
+  /** The input records that `counts` evaluates. `start`, `drain` and `recover` update this list. */
   settledRecords: readonly InputRecord[] = [];
   readonly #options: ProgramUnderTestOptions;
   readonly #client: ClusterClient;
@@ -126,7 +129,10 @@ export class ProgramUnderTest implements ObservedProgram {
     return 1000 + 2 * Math.max(this.times.handlingMs, ...earlyCommits.map(({ aheadMs }) => aheadMs));
   }
 
-  /** Starts the program and observes it without faults. Throws ProgramNotReadyError. */
+  /**
+   * Starts the program and measures its behavior without faults. Throws ProgramNotReadyError if it does not process
+   * records.
+   */
   async start(onWorking: () => void = () => undefined): Promise<Baseline> {
     const { instances, plan, results } = this;
     await this.#io.open(() => this.#options.onPoll?.(this));
@@ -160,7 +166,7 @@ export class ProgramUnderTest implements ObservedProgram {
     this.#client.close();
   }
 
-  /** Returns the outcomes of all records up to the latest `drain`. */
+  /** Counts the lost and duplicated records among `settledRecords`. */
   counts(): OutcomeCounts {
     return this.ledger.count(this.settledRecords);
   }
@@ -185,7 +191,10 @@ export class ProgramUnderTest implements ObservedProgram {
     this.instances.start();
   }
 
-  /** Waits until the program processes new records and all records can be judged. Returns false if it has stalled. */
+  /**
+   * Waits until the program processes new records and each record is known to be handled or lost. Returns false if the
+   * program has stalled.
+   */
   async recover(limitMs?: number): Promise<boolean> {
     if (await this.awaitNewResults(limitMs)) return this.drain(limitMs);
     await this.feed.pause();
@@ -203,7 +212,10 @@ export class ProgramUnderTest implements ObservedProgram {
     return this.waitFor(() => this.handlesAllSince(sinceMs), countEarlierResults, limitMs);
   }
 
-  /** Stops the feed and waits until every record can be judged. Returns false if the program has stalled. */
+  /**
+   * Stops writing input records and waits until each one is known to be handled or lost. Returns false if the program
+   * has stalled.
+   */
   async drain(limitMs?: number): Promise<boolean> {
     await this.feed.pause();
     const { records, rules } = this.ledger;
@@ -217,9 +229,9 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Waits for a condition. Returns false if the program stalls, which is the case when:
+   * Waits for a condition. Returns false if the program stalls, meaning that any of these is true:
    * - the value of `progress` has not changed for `limitMs`;
-   * - the program has neither made progress nor sent a request for `silenceMs`;
+   * - the program has connected, but has neither made progress nor sent a request for `silenceMs`;
    * - the program has exited and is not restarted;
    * - the whole wait has lasted `stallPeriodsMax` times `limitMs`.
    */
@@ -289,7 +301,10 @@ export class ProgramUnderTest implements ObservedProgram {
     });
   }
 
-  /** Whether every partition has a record that was written after `sinceMs` and has a result. */
+  /**
+   * Whether the program has produced output for at least one record per input partition that was sent at or after
+   * `sinceMs`.
+   */
   handlesAllSince(sinceMs: number): boolean {
     const handled = new Set<string>();
     for (const record of this.feed.records.values()) {

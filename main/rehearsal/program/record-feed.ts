@@ -21,8 +21,8 @@ export type InputRecord = {
   /** Wall-clock time, comparable with the timestamps of results. */
   readonly sentMs: number;
   /**
-   * The record's offset, or null until it is acknowledged. A record from the `send` command gets its position in the
-   * send order, counted from 0.
+   * The record's offset, or null until it is acknowledged. Records from the `send` command are numbered from 0 in the
+   * order in which their commands succeed.
    */
   offset: number | null;
 };
@@ -129,7 +129,7 @@ export class RecordFeed {
     return this.#ids.get(text) ?? null;
   }
 
-  /** Throws if the feed has stopped because a record could not be built. */
+  /** Throws if the feed has failed, because a record could not be built or the `send` command could not be started. */
   requireWorking(): void {
     if (this.#failure !== null) throw this.#failure;
   }

@@ -1,12 +1,12 @@
-// Creates the ids of input records. Except for `sequential` ids, they differ from run to run. A database may still
-// contain the output of an earlier run, and with the same ids that would hide the records that this run loses.
+// Creates the ids of input records. Except for `sequential` ids, they differ from run to run. Otherwise output that an
+// earlier run left in a database would hide the records that this run loses.
 
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * Ids are allocated in blocks of this size: an id is the start of a block plus the record's number. The size is
- * divisible by most small numbers, so a filter such as `id % 10` treats a record the same in every block.
+ * An id is the start of a block plus the record's number. The block size is a multiple of common divisors, so a filter
+ * such as `id % 10` treats a record the same in every block.
  */
 const blockSize = 300_000;
 /**
@@ -15,14 +15,14 @@ const blockSize = 300_000;
 const blockCount = 7000;
 
 /**
- * Returns the id for the record at `position` in the run, counted from 1. When an earlier record is resent,
- * `repeatedNumber` is that record's number. Each such call returns a new id.
+ * Returns the id for the record at `position` in the run, counted from 1. To resend an earlier record under a new id,
+ * pass that record's number as `repeatedNumber`.
  */
 export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
 
 /**
- * Returns a generator of record ids. `earlier` has the ids or keys that earlier runs left in the program's sink. Text
- * and integer ids avoid them. For sequential ids, which cannot, this throws if there is a conflict.
+ * Returns a generator of record ids. `earlier` holds the ids or keys that earlier runs left in the program's sink. Text
+ * and integer ids avoid those. Sequential ids cannot, so a conflict throws.
  */
 export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   switch (kind) {

@@ -3,7 +3,10 @@ import { RecordLedger } from './record-ledger.ts';
 
 const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
 
-/** Returns a ledger whose record was written to `topic`, which the program also reads. */
+/**
+ * Returns a RecordLedger with one input record, which the program has forwarded to `topic`. The program also reads that
+ * topic.
+ */
 function forwardedTo(topic: string, committedTopics: readonly string[]): RecordLedger {
   const copy = { topic, partition: 0, offset: 0, atMs: 1, absentUntilMs: 1, seenMs: 1, producerId: -1 };
   return new RecordLedger({

@@ -1,4 +1,4 @@
-// Assembles the evidence about each input record from the feed, the results and the committed offsets.
+// Collects what is known about each input record: when it was sent, its output, and whether it was committed.
 
 import type { CommittedPositions } from './committed-positions.ts';
 import { countOutcomes, judgeRecord } from './judge.ts';
@@ -25,8 +25,8 @@ const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 export class RecordLedger {
   rules: JudgingRules = { patterns: [], countsDuplicates: false };
   /**
-   * False if the program commits no offsets to Kafka. It then counts as having passed a record once a later record of
-   * the same partition has output.
+   * False if the program commits no offsets to Kafka. A record then counts as consumed once a later record of the same
+   * partition has output.
    */
   usesCommits = true;
   readonly #options: RecordLedgerOptions;
@@ -48,7 +48,7 @@ export class RecordLedger {
     return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
   }
 
-  /** The records that no trial has judged yet. */
+  /** The input records that no earlier trial has counted. */
   get newRecords(): readonly InputRecord[] {
     return this.records.filter(({ id }) => !this.#judged.has(id));
   }
@@ -128,8 +128,8 @@ export class RecordLedger {
   }
 
   /**
-   * Marks these records as judged and returns a function that gives the trial's counts. Each call checks the lost
-   * records again, because their output may have arrived late.
+   * Ends a trial that covered these records, and returns a function that gives the trial's counts. Each call checks the
+   * lost records again, because their output may have arrived late.
    */
   endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
     const before = this.#judged;

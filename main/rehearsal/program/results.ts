@@ -1,5 +1,5 @@
-// Collects a program's results by reading its output topics with read_committed, and by running a command that prints
-// the ids of the results outside Kafka.
+// Collects the output ("results") of a user's program. It reads the output topics with read_committed, and runs the
+// `check` command to list output outside Kafka.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
@@ -21,9 +21,14 @@ export type ProgramResult = {
   /** The result's partition in the output topic, or −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
-  /** The wall-clock time at which the leader appended the result, or at which the check command first listed it. */
+  /**
+   * The record's timestamp, capped at `seenMs`. For output outside Kafka, the wall-clock time at which the check
+   * command first listed it.
+   */
   readonly atMs: number;
-  /** The wall-clock time at which the result was first read. In a transaction, this is after the commit. */
+  /**
+   * The wall-clock time at which the result was first read. A transactional result can be read only after its commit.
+   */
   readonly seenMs: number;
   /** A lower bound for the wall-clock time at which the result was written. */
   readonly absentUntilMs: number;
@@ -94,14 +99,16 @@ export class ProgramResults {
   }
 
   /**
-   * The number of output records that match no input record of this run. Ids that existed before the run are not
-   * counted.
+   * The number of results in the output topics or the check command's list that match no input record. Ids in
+   * `earlierIds` are not counted.
    */
   get foreign(): number {
     return this.#foreignInTopics + this.#foreignInCheck;
   }
 
-  /** Saves which results exist before the program starts, so that they are not attributed to this run. */
+  /**
+   * Saves the ids that the check command lists before the program starts, so that they are not attributed to this run.
+   */
   async open(): Promise<void> {
     this.earlierIds = new Set(await this.#runCheck());
   }
@@ -124,8 +131,8 @@ export class ProgramResults {
   }
 
   /**
-   * Reads every result that was written before this call. Returns false if some may be missing, because a partition is
-   * unavailable or an open transaction hides its end.
+   * Fetches new output and returns whether it has reached the end of every topic. It may not have, for example if a
+   * partition is unavailable or a transaction is open.
    */
   async readToEnd(): Promise<boolean> {
     const { client } = this.#options;

@@ -1,7 +1,6 @@
-// Waits until input records can be judged as handled, lost or duplicated. A record with its normal output is judged at
-// once. If output is missing, the program must first commit past the record, and all output up to then must be read. A
-// record with missing or possibly duplicated output is then resent as a "control copy", whose output shows what was
-// expected.
+// Waits until each input record is known to be handled, lost or duplicated. A record with its normal output is decided
+// at once. Any other record may have to be resent under a new id. The output of that "control copy" shows what to
+// expect.
 
 import { slowPaceMs } from './feed-pace.ts';
 import type { ObservedProgram } from './observed-program.ts';
@@ -14,8 +13,8 @@ import { inputPartitionName, type InputRecord } from './record-feed.ts';
 const fillerMax = 32;
 
 /**
- * Waits until every record can be judged, and resends records as control copies where that is needed. Returns false if
- * the program stalls.
+ * Waits until the outcome of every record is known, and resends records where that is needed. Returns false if the
+ * program stalls.
  */
 export async function waitUntilRecordsJudged(
   program: ObservedProgram,
@@ -35,8 +34,8 @@ export async function waitUntilRecordsJudged(
 }
 
 /**
- * Resends each record as a control copy: the same record number under a new id. Returns false if a copy is not
- * acknowledged in time.
+ * Sends each record again with the same record number and a new id. Returns false if a copy is not acknowledged in
+ * time.
  */
 export async function sendControlCopies(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
   for (const record of records) {

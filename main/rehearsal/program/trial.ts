@@ -1,5 +1,5 @@
-// One trial on a running program: disturb it, let it recover and count its records. A probe runs many trials, and a
-// drill's `disturb` step runs one or more.
+// Runs one trial on a user's program: injects a fault, lets the program recover and counts its records. A probe runs
+// many trials, and a drill's `disturb` step runs one or more.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { injectDisturbance } from './disturbance.ts';
@@ -8,11 +8,11 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 import type { ProgramResult } from './results.ts';
 
 export type ProgramTrialResult = {
-  /** The wall-clock time at which a broker intercepted the targeted request, or null if the program never sent it. */
+  /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
-   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
-   * intercepted. The two differ because a program can keep working while one of its requests is held.
+   * The wall-clock time at which the program was killed, or else at which the fault began. A program can keep working
+   * between the start of a fault and the kill.
    */
   readonly lastMs: number;
   /**
@@ -22,7 +22,7 @@ export type ProgramTrialResult = {
   readonly stoodStill: boolean;
   /** Whether the program works at the end of the trial, so that another trial can follow. */
   readonly isHealthy: boolean;
-  /** The reason why this trial is inconclusive, or null if it is conclusive. */
+  /** The reason to doubt this trial's result, such as a second instance that did not start, or null. */
   readonly doubt: string | null;
   /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note: string | null;

@@ -1,4 +1,4 @@
-// The sentences about findings and outages that the Health screen, `highwater check` and its report share.
+// Text about findings and predicted outages, shared by the Health screen, `highwater check` and its report.
 
 import { findingLevels, type Finding } from '../../contract/findings.ts';
 import type { OutageTableRow } from '../../contract/outage/outage-table.ts';
@@ -43,7 +43,7 @@ export function describeOutageRowNotes(row: OutageTableRow): string {
   return notes.length === 0 && verdict === 'unknown' ? 'Some topics could not be read.' : notes.join(' ');
 }
 
-/** Describes what the counts of a prediction mean for clients, with the most severe effect first. */
+/** Describes what a predicted outage means for clients, one line per effect. */
 export function describePrediction(prediction: OutagePrediction): string[] {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, leaderChanges, unknown } = prediction;
   const { stopped, total } = prediction.transactionCoordinators;

@@ -14,7 +14,7 @@ export type ClientGap = {
   readonly partitions: readonly string[];
   /** The longest time that a single partition was unavailable during this gap, or null while the gap lasts. */
   readonly longestMs: number | null;
-  /** True if writes were acknowledged late rather than not at all. */
+  /** True if writes were slow during the gap but not blocked. */
   readonly isSlow?: boolean;
 };
 
@@ -34,8 +34,8 @@ const unreadFromMs = 500;
  */
 const slowFromMs = 2000;
 /**
- * A gap can merge the outages of several partitions. Its label shows the longest of them only if that covers at least
- * this fraction of the gap, so that the number matches the drawn width.
+ * A gap can merge the outages of several partitions. Its label shows the longest outage's duration only if that outage
+ * covers at least this fraction of the gap. Otherwise the number would not match the drawn width.
  */
 const coveredShareMin = 0.9;
 

@@ -13,7 +13,7 @@ test('every built-in drill, except for incidents, is in the course exactly once'
   expect(inCourse.toSorted()).toEqual(catalog.toSorted());
 });
 
-test('step ids are unique, because progress is stored by id', () => {
+test('the ids of course steps are unique, because progress is stored by id', () => {
   const ids = lessons.flatMap(({ steps }) => steps.map(({ id }) => id));
   expect(new Set(ids).size).toBe(ids.length);
 });

@@ -7,7 +7,7 @@ export type PageAddress = {
   readonly query?: Readonly<Record<string, string>>;
 };
 
-/** A step's id is stored in the user's progress, so it must not change. */
+/** One step of a lesson: a drill or an exercise. Its id is stored in the user's progress, so it must not change. */
 export type CourseStep =
   /** `id` is the name of a catalog drill. */
   | { readonly kind: 'drill'; readonly id: string }

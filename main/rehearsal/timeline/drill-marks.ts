@@ -1,5 +1,4 @@
-// Merges updates into a list of client timeline marks. A mark that is published again with a higher repeat count
-// replaces its earlier version.
+// Merges updates into a list of client timeline events. An event that is published again replaces its earlier version.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 

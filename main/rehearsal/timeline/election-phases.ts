@@ -8,7 +8,7 @@ export type ElectionPhase = {
   readonly meaning: string;
   /** The config that controls the phase's duration, or null if there is none. */
   readonly setting: string | null;
-  /** `lost` if the partition can’t take writes in this phase, and `degraded` if clients are only delayed. */
+  /** The phase's color: `lost` (red) if the partition cannot accept writes, otherwise `degraded` (amber). */
   readonly tone: 'lost' | 'degraded';
 };
 
@@ -81,7 +81,8 @@ const faultToleranceMs = 250;
 const earlierFromMs = 50;
 
 /**
- * Returns the longest producer wait if an election ended it, otherwise the longest election, or null if there is none.
+ * Returns the longest write outage, split into phases, if an election ended it. Otherwise returns the longest election,
+ * or null if there is none.
  */
 export function findLongestElectionOutage(verdict: Judged): ElectionOutage | null {
   const { elections, gaps } = verdict;

@@ -23,7 +23,7 @@ test('formatEstimate marks every number except zero as approximate', () => {
   expect([1_204, 0, null].map(formatEstimate)).toEqual(['≈ 1,204', '0', '—']);
 });
 
-test('formatPeriod uses the largest unit that divides the duration evenly', () => {
+test('formatPeriod uses a single unit for round durations', () => {
   expect([100, 30_000, 900_000, 3_600_000, 604_800_000, 61_000].map(formatPeriod)).toEqual([
     '100 ms',
     '30 s',

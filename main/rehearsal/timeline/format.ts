@@ -18,7 +18,7 @@ export function formatEstimate(value: number | null): string {
   return value === null || value === 0 ? formatCount(value) : `≈ ${formatCount(value)}`;
 }
 
-/** Formats a per-second rate with one decimal below 10 and none above. A tiny rate is shown as `< 0.1`, not 0. */
+/** Formats a per-second rate, as in `3.3`, `400` or `123 k`. A tiny rate is shown as `< 0.1`, not 0. */
 export function formatRate(value: number | null): string {
   if (value === null) return unknown;
   if (value === 0) return '0';
@@ -36,7 +36,7 @@ export function formatCompactNumber(value: number): string {
 
 const byteUnits = ['B', 'KB', 'MB', 'GB', 'TB'];
 
-/** Uses decimal units (1 KB = 1,000 bytes) and at most three significant digits. */
+/** Formats a size in decimal units (1 KB = 1,000 bytes), as in `58 MB`. */
 export function formatBytes(value: number | null): string {
   if (value === null) return unknown;
   let scaled = value;
@@ -53,7 +53,7 @@ export function formatByteRate(value: number | null): string {
   return value === null ? unknown : `${formatBytes(value)}/s`;
 }
 
-/** Never rounds an incomplete share up to 100 %, or a non-zero share down to 0. */
+/** Formats a fraction as a percentage. It never rounds up to 100 %, or a non-zero value down to 0. */
 export function formatPercent(share: number | null): string {
   if (share === null) return unknown;
   const percent = share * 100;
@@ -84,8 +84,8 @@ const periods = [
 ] as const;
 
 /**
- * Formats a configured duration in the largest unit that divides it evenly, such as 30 s, 15 min or 7 d. Other values,
- * such as 90 s, are formatted by `formatDuration`.
+ * Formats a round duration with a single unit, such as `30 s`, `15 min` or `7 d`. Other values are formatted by
+ * `formatDuration`.
  */
 export function formatPeriod(ms: number): string {
   const unit = periods.find(([length]) => ms >= length && ms % length === 0 && (length > 1_000 || ms < 60_000));

@@ -1,11 +1,11 @@
-// Summarizes the lesson of an incident for the person on call.
+// Writes the feedback that a user gets after handling an incident.
 
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from './format.ts';
 
 /**
- * Returns feedback on the user's response to an incident: the stage at which it failed, or else the stage that took
- * longest. Returns null if no user was on call or the incident never began.
+ * Returns feedback on whichever the user failed at, or else took longest for: noticing, diagnosing or fixing the
+ * incident. Returns null if no user was on call or the incident never began.
  */
 export function incidentLessonText(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;

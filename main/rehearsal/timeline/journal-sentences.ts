@@ -35,7 +35,10 @@ export const eventFamilyNames: Readonly<Record<EventFamily, string>> = {
   data: 'Topics and logs',
 };
 
-/** `bad`: something failed or was lost. `warn`: less safe than before. `good`: recovered. `plain`: anything else. */
+/**
+ * An event's severity, which determines its color. `bad`: a failure or loss. `warn`: a risk or disruption. `good`: a
+ * recovery. `plain`: anything else.
+ */
 export type EventTone = 'bad' | 'warn' | 'good' | 'plain';
 
 type EventStyle = {
@@ -112,7 +115,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
 const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
 
 export function eventStyleOf(entry: JournalEntry): EventStyle {
-  // A newer engine may send event kinds that this version of the page does not know.
+  // The backend may be newer than the UI and send unknown event kinds.
   const style: EventStyle | undefined = eventStyles[entry.kind];
   if (style === undefined) return unknownEventStyle;
   if (entry.kind === 'process.exited')
@@ -128,7 +131,7 @@ export function eventFamilyOf(event: JournalEvent): EventFamily {
   return eventStyleOf(event.entry).family;
 }
 
-/** Returns a past-tense clause without a full stop, to follow a phrase such as "412 ms after". */
+/** Describes a fault as a clause that can follow a phrase such as "412 ms after", for example `broker 1 was killed`. */
 export function describeFaultAsClause(entry: JournalEntry): string {
   if (entry.kind === 'process.killed') return `broker ${entry.brokerId} was killed`;
   if (entry.kind === 'process.paused') return `broker ${entry.brokerId} was frozen`;

@@ -1,10 +1,10 @@
-// Explains the bars and marks of a timeline, and fits labels into its bars.
+// Builds the legend of a run's timeline, and fits labels into the timeline's bars.
 
 import type { LaneMark, LaneTone, TimelineLane } from './lane-types.ts';
 
 export type LegendEntry = { readonly shape: LaneMark['shape'] | 'bar'; readonly tone: LaneTone; readonly text: string };
 
-/** The meaning of each shape and tone in each kind of lane, in the legend's order. */
+/** The legend text for each combination of row kind, symbol and color, in display order. */
 const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], LaneTone, string])[] = [
   ['steps', 'cross', 'lost', 'fault'],
   ['steps', 'disc', 'ok', 'repair'],
@@ -39,7 +39,7 @@ const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], 
   ['transaction', 'cross', 'lost', 'producer fenced'],
 ];
 
-/** Returns one entry for each combination of shape and tone that the lanes contain. */
+/** Returns the legend entries for the symbols and colors that appear in these timeline rows. */
 export function buildLaneLegend(lanes: readonly TimelineLane[]): readonly LegendEntry[] {
   const drawn = new Set(
     lanes.flatMap(({ kind, spans, marks }) => [
@@ -56,7 +56,10 @@ export function buildLaneLegend(lanes: readonly TimelineLane[]): readonly Legend
   return [...entries.values()];
 }
 
-/** The outline of each mark as an SVG path around the origin. Shapes let color-blind readers tell the marks apart. */
+/**
+ * The SVG path of each timeline symbol, centered on the origin. Distinct shapes let color-blind readers tell the
+ * symbols apart.
+ */
 export const markPaths: Readonly<Record<LaneMark['shape'], string>> = {
   diamond: 'M0-6 6 0 0 6-6 0z',
   crown: 'M-6 4v-7l3 3 3-5 3 5 3-3v7z',
@@ -65,15 +68,15 @@ export const markPaths: Readonly<Record<LaneMark['shape'], string>> = {
   tick: 'M-1.25-6h2.5v12h-2.5z',
 };
 
-/** A label starts this many pixels into its bar, clear of a mark at the bar's start. */
+/** The label's offset in pixels from the start of its bar. It leaves room for a symbol there. */
 const barLabelInset = 9;
 const markRadius = 6;
 const letterWidth = 5.8;
 const lettersMin = 6;
 
 /**
- * Positions a label in the bar from pixel `left` to `right` so that it does not overlap the marks on the bar. Uses the
- * first free stretch that is wide enough. If there is none, the label is shortened to fit the widest stretch.
+ * Positions a label inside the bar between the pixels `left` and `right`, avoiding the symbols at the positions in
+ * `marks`. If no free stretch is wide enough, the label is shortened or omitted.
  */
 export function placeBarLabel(
   label: string,

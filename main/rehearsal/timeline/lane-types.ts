@@ -1,18 +1,12 @@
-// The data types of a timeline. Each broker, client and transactional id has a row ("lane") with spans and marks on the
-// run's time axis.
+// The data types of a run's timeline. Each row ("lane") shows one broker, client or other subject, with bars ("spans")
+// for periods and symbols ("marks") for events.
 
 import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
-/**
- * The colors that indicate a state: green (`ok`), amber (`degraded`) and red (`lost`). A verdict uses these colors for
- * nothing else. `muted` is neutral.
- */
+/** The colors that indicate a state: green (`ok`), amber (`degraded`), red (`lost`) and neutral (`muted`). */
 export type StateTone = 'ok' | 'degraded' | 'lost' | 'muted';
-/**
- * Six colors without a meaning, which are assigned cyclically to epochs and chart lines. Because the colors repeat, an
- * epoch is always shown with its number.
- */
+/** Six colors that are assigned cyclically to epochs and chart lines. They do not indicate a state. */
 export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
 export type LaneTone = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
 
@@ -22,7 +16,7 @@ export type LaneSpan = {
   readonly toMs: number | null;
   readonly tone: LaneTone;
   readonly text: string;
-  /** Shown inside the span, as far as there is room. */
+  /** The text inside the bar. It is shortened or omitted if the bar is too narrow. */
   readonly label: string;
 };
 

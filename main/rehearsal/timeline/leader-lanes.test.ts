@@ -41,7 +41,7 @@ test('leaves a gap between a dead leader and its successor, for partitions and t
   ]);
 });
 
-test("continues a leader's term after a freeze, unless it was replaced in the meantime", () => {
+test("a frozen leader's term continues when it resumes, unless another leader was elected", () => {
   const freeze = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.paused', brokerId: 1, pid: 7 });
   const thaw = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.resumed', brokerId: 1, pid: 7 });
   const [, partition] = shown([
@@ -60,7 +60,7 @@ test("continues a leader's term after a freeze, unless it was replaced in the me
   ]);
 });
 
-test('with many partitions, draws only those whose leader changed', () => {
+test('if there are many partitions, only those whose leader changed get a timeline row', () => {
   const calm = [0, 1, 2, 3, 4].map((partition) => leads(100, 1, 0, partition));
   expect(shown([...calm, leads(900, 2, 1, 3)]).map(([label]) => label)).toEqual(['Controller', 'orders-3']);
 });

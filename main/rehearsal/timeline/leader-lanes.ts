@@ -12,12 +12,12 @@ import {
 } from './lane-types.ts';
 
 type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: number };
-/** A period in which a broker was frozen or dead. A frozen leader resumes its term, while a dead one does not. */
+/** A period in which a broker was frozen or dead. Only a frozen leader can continue its term afterwards. */
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
 /**
- * If a run has at most this many partitions, each gets a timeline lane. Otherwise lanes are drawn only for partitions
- * whose leader changed or was down, up to `partitionsMax`.
+ * If a run has at most this many partitions, each gets a timeline row. Otherwise only partitions whose leader changed
+ * or was down get one, up to `partitionsMax`.
  */
 const stablePartitionsMax = 3;
 const partitionsMax = 8;

@@ -1,4 +1,4 @@
-// Defines the chart of what became of each client's records, for the page and the HTML report.
+// Builds the bar chart of each client's written, duplicated and lost records, for the UI and the HTML report.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { formatCount } from './format.ts';
@@ -9,8 +9,7 @@ export const ledgerChartTitle = 'What became of each client’s records';
 export type LedgerBar = {
   readonly label: string;
   /**
-   * One bar segment for each outcome that occurred. `share` is its record count divided by the total of the client that
-   * sent the most records.
+   * One bar segment for each outcome that occurred. `share` is the segment's width as a fraction of the longest bar.
    */
   readonly parts: readonly { readonly text: string; readonly tone: StateTone; readonly share: number }[];
 };
@@ -19,8 +18,8 @@ export function buildLedgerBars({ ledgers = [], producers }: DrillVerdict): read
   const most = Math.max(1, ...ledgers.map(({ sent }) => sent));
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;
-    // A missing record that was never acknowledged is shown as failed and not as lost. The exception is acks=0, where
-    // the client assumes that every sent record was written.
+    // A record that the broker rejected is shown as failed and not as lost. With acks=0 there are no responses, so that
+    // distinction is not made.
     const failed = acks === '0' ? 0 : lost - lostAcknowledged;
     const outcomes: readonly (readonly [number, string, StateTone])[] = [
       [once, 'written once', 'ok'],

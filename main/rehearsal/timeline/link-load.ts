@@ -1,4 +1,4 @@
-// Computes how much of each broker's limited bandwidth a drill's consumers used. Pure.
+// Computes how much of each broker's bandwidth limit a drill's consumers used.
 
 import type { DrillSample } from '../../contract/drill-views.ts';
 
@@ -8,7 +8,7 @@ import type { DrillSample } from '../../contract/drill-views.ts';
  */
 const windowMs = 2000;
 
-/** The used fraction of each limited link, by broker id. */
+/** The used fraction of each broker's bandwidth limit, by broker id. */
 export type LinkLoads = ReadonlyMap<string, number>;
 
 /**

@@ -78,8 +78,8 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
 const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain']);
 
 /**
- * Returns a text such as `mailer: 98 never processed` for each client that mishandled records. `expectedMeasures` lists the
- * metrics for which the drill has expectations.
+ * Returns a text such as `mailer: 98 never processed` for each failure count of a consumer or copier.
+ * `expectedMeasures` lists the metrics for which the drill has expectations.
  */
 export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,

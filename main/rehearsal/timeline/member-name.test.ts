@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { buildMemberDisplayNames } from './member-name.ts';
 
-it('names members by client id, and adds the end of the member id where that is ambiguous', () => {
+it('names a member by its client id, plus the end of its member id if the client id is empty or shared', () => {
   const members = [
     { memberId: 'app-1-66262ece-d804', clientId: 'app-1' },
     { memberId: 'app-2-1b0cf2aa-11e7', clientId: 'app-2' },

@@ -12,7 +12,7 @@ const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['ou
     ...change,
   }) as unknown as ProbeReport;
 
-test('probeVerdictText counts only the trials that produced evidence', () => {
+test('probeVerdictText counts only the trials that passed or failed in its total', () => {
   const passed = { outcome: 'passed' } as const;
   expect(probeVerdictText(report(passed, 'not reached', 'sound'))).toBe(
     'Kept exactly-once at the only moment reached.',
@@ -36,7 +36,7 @@ test('probeOutcome derives the outcome of a report that was saved without one', 
   expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
 
-test('the text of a passed probe mentions that only selected fault points were tested', () => {
+test('the text of a passed probe mentions the filter that limited its trials', () => {
   expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
   );

@@ -41,7 +41,7 @@ export function requestText(api: string): string {
   return capitalize(present);
 }
 
-/** Returns a short label for a disturbance, to be shown beside its request. */
+/** Returns a short label for an injected fault, to be shown beside the affected request. */
 export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
   switch (disturbance) {
     case 'kill':

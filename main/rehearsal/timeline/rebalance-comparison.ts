@@ -69,8 +69,8 @@ export function compareRebalances(
 }
 
 /**
- * Returns each group's rebalances since the run's first step that changes the client load, such as adding or crashing a
- * member. A crashed member's partitions count as unassigned from the time of the crash.
+ * Returns each group's rebalances since the run's first `load` step, such as adding or crashing a member. A crashed
+ * member's partitions count as unassigned from the time of the crash.
  */
 export function findRunRebalances(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;

@@ -1,5 +1,5 @@
-// Computes the timeline diagram of one rebalance. Each group member has a lane that shows when it held partitions. The
-// diagram also shows the periods in which partitions had no owner.
+// Lays out the timeline diagram of one rebalance: one row per member that shows when it held partitions, and the
+// periods in which partitions had no owner.
 
 import type { OwnershipSpan, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
 
@@ -61,7 +61,7 @@ function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalanceDia
 export type DiagramAxis = {
   /** Returns the horizontal position of a time in the diagram, from 0 to 100. */
   percentOf(atMs: number): number;
-  /** Tick times in ms, relative to the trigger. Earlier ticks are negative. */
+  /** The times of the axis ticks in ms, relative to the start of the rebalance. They can be negative. */
   readonly ticks: readonly number[];
 };
 

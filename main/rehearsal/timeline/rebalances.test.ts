@@ -71,7 +71,7 @@ it('a rebalance lasts from its first trigger until the group is stable, and list
   ]);
 });
 
-it('an eager rebalance leaves every partition unassigned, including one that returns to its owner', () => {
+it('an eager rebalance temporarily unassigns every partition, including one that returns to its owner', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],
@@ -93,7 +93,7 @@ it('an eager rebalance leaves every partition unassigned, including one that ret
   expect([longestUnownedMs(second ?? { moves: [] }), movedPartitionCount(second ?? { moves: [] })]).toEqual([20, 1]);
 });
 
-it('a cooperative rebalance leaves only the moving partition unassigned, over two rounds', () => {
+it('a cooperative rebalance takes two rounds and unassigns only the partition that moves', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],

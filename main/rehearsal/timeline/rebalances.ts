@@ -12,7 +12,9 @@ export type RebalanceKind = 'eager' | 'cooperative' | 'KIP-848' | 'share' | 'str
 export type PartitionMove = {
   /** The partition's name, such as `orders-0`. */
   readonly partition: string;
-  /** The member id of the previous owner, or null if the partition had none. `to` is the same for the new owner. */
+  /**
+   * The member id of the previous owner, or null if the partition had none. Likewise, `to` identifies the new owner.
+   */
   readonly from: string | null;
   readonly to: string | null;
   readonly lostMs: number | null;
@@ -20,7 +22,9 @@ export type PartitionMove = {
 };
 
 export type Rebalance = {
-  /** The id of the event that triggered the rebalance. */
+  /**
+   * The id of the journal event that triggered the rebalance, or of the event that ended it if the trigger is missing.
+   */
   readonly id: string;
   readonly wallMs: number;
   readonly reason: string;
@@ -66,13 +70,13 @@ export type MemberLane = {
 export type GroupHistory = {
   /** The group's rebalances, newest first. */
   readonly rebalances: readonly Rebalance[];
-  /** One lane per member, sorted by name. */
+  /** Each member's partition history, sorted by member name. */
   readonly lanes: readonly MemberLane[];
 };
 
 /**
- * Returns the longest time from a partition's revocation to its next assignment, or null if no partition was
- * reassigned.
+ * Returns the longest time from a partition's revocation to its next assignment, or null if no revoked partition was
+ * assigned again.
  */
 export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | null {
   const gaps = moves.flatMap(({ lostMs, gainedMs }) =>

@@ -1,4 +1,4 @@
-// Describes a rehearsal's result, for the page, the terminal and the HTML report.
+// Describes the result of rehearsing an outage on a cloned cluster, for the UI, the terminal and the HTML report.
 
 import type { OutageOutcome, OutcomeListName, RehearsalResult } from '../../contract/rehearsal-result.ts';
 import { formatCount, formatList, plural } from './format.ts';

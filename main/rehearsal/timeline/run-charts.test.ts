@@ -45,12 +45,12 @@ test.each(['writes', 'reads'])('the %s chart is scaled to the steady rate, not t
   });
 });
 
-test('a lasting rise of the rate stays on the scale', () => {
+test('the y axis grows to fit a lasting increase in the rate', () => {
   const [writes] = buildRunCharts({ samples: samplesOf([50, 100], [20, 300]), gaps: null });
   expect(writes).toMatchObject({ ceiling: 450, note: null, bands: [] });
 });
 
-test('an outage is shaded during a run, and with the verdict’s duration afterwards', () => {
+test('an outage is shaded from the samples during a run, and from the verdict afterwards', () => {
   expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
   const [writes] = buildRunCharts({

@@ -8,7 +8,7 @@ import { computeLinkLoads } from './link-load.ts';
 
 export type RunChartLine = {
   readonly label: string;
-  /** The client or topic that the line belongs to. Lines of the same owner have the same color. */
+  /** The client, topic or broker that the line belongs to. Lines of the same owner have the same color. */
   readonly owner: string;
   readonly isDashed: boolean;
   /** One value per sample, or null if it was not measured. */
@@ -30,13 +30,13 @@ export type RunChart = {
   format(value: number): string;
 };
 
-/** The y axis ends at this multiple of the steady level. */
+/** In charts that are scaled to their typical value, the y axis ends at this multiple of that value. */
 const headroom = 1.5;
-/** The steady level is this quantile of the values, so that a few outliers do not set the scale. */
+/** The quantile that is taken as a line's typical ("steady") value, so that a few outliers do not set the scale. */
 const steadyQuantile = 0.85;
 /**
- * The catch-up spike after an outage is assumed to last this many samples longer, because consumers read the backlog
- * slightly after it is acknowledged.
+ * The number of samples that still count as catching up after a producer's backlog has shrunk. Consumers read the
+ * backlog slightly after it is acknowledged.
  */
 const catchUpSamples = 3;
 
@@ -89,7 +89,7 @@ export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
   return charts.filter((chart) => chart.lines.length > 0);
 }
 
-/** `level` is the steady level to scale to, or null to show every value. */
+/** `level` is the typical value to scale the y axis to. If it is null, the axis is scaled to the peak. */
 function createChart(
   kind: RunChart['kind'],
   title: string,
@@ -167,8 +167,8 @@ const incidentCharts: Readonly<Partial<Record<IncidentCauseKind, DrillChartKind>
 const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|unownedMs|overtaken|skipped)\b/;
 
 /**
- * Returns the chart that a drill is about: the one that its file names, or else the one that shows its outcome. Returns
- * null if the run has no data for any chart.
+ * Chooses the chart to show first: the one that the drill file names, or else the one that best shows the outcome.
+ * Returns null if the run has no data for any chart.
  */
 export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly RunChart[]): DrillChartKind | null {
   const available: DrillChartKind[] = charts.map(({ kind }) => kind);

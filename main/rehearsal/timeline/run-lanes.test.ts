@@ -16,7 +16,7 @@ const spansOf = (...samples: readonly DrillSample[]) =>
     .find(({ id }) => id === 'checkout')
     ?.spans.map(({ fromMs, toMs }) => [fromMs, toMs]);
 
-test("a producer's lane shows a gap while its records wait or are rejected", () => {
+test("a producer's timeline row shows an outage while its records wait or are rejected", () => {
   expect(spansOf(sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0))).toEqual([[200, 700]]);
   // At a low rate, some samples contain no new record.
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
@@ -27,7 +27,7 @@ test("a producer's lane shows a gap while its records wait or are rejected", () 
   expect(spansOf(...refused, sample(500, 10, 9), sample(600, 10, 9))).toEqual([[100, 400]]);
 });
 
-test('sorts member lanes numerically', () => {
+test('sorts the timeline rows of group members numerically', () => {
   const joined = ['billing-10', 'billing-2', 'billing-1'].map((client): ClientTimelineEvent => {
     return { atMs: 0, untilMs: 0, client, kind: 'joined', text: 'joined', count: 1 };
   });
@@ -38,7 +38,7 @@ test('sorts member lanes numerically', () => {
   ).toEqual(['billing-1', 'billing-2', 'billing-10']);
 });
 
-test("a broker's lane has one labeled bar for each state, and the legend lists only those states", () => {
+test("a broker's timeline row has one labeled bar per state, and the legend lists only the states shown", () => {
   const kinds: JournalEntry['kind'][] = [
     'process.killed',
     'process.exited',
@@ -77,7 +77,7 @@ test('a label is shortened to fit its bar, or omitted', () => {
   ]);
 });
 
-test('a bar’s label avoids the marks on the bar', () => {
+test('a bar’s label does not overlap the event symbols on the bar', () => {
   expect(placeBarLabel('fenced', 100, 300, [20, 130, 110])).toEqual({ x: 139, text: 'fenced' });
   expect(placeBarLabel('fenced', 100, 148, [148]).text).toBe('');
   expect(placeBarLabel('fenced', 100, 180, [120, 150]).text).toBe('');

@@ -1,4 +1,4 @@
-// Lays out a drill run on one time axis, with lanes for steps, leaders, brokers, clients and transactions.
+// Builds the timeline of a drill run, with rows ("lanes") for steps, leaders, brokers, clients and transactions.
 
 import {
   type ClientOutage,
@@ -68,10 +68,7 @@ const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
   'process.exited': { tone: 'muted', text: 'not running' },
 };
 
-/**
- * Builds a broker's lane. A new span begins whenever its process state or fencing state changes, so that spans never
- * overlap.
- */
+/** Builds a broker's timeline row. Its bars show when the broker was down, frozen or fenced, and never overlap. */
 function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
   const spans: LaneSpan[] = [];
   let down: Downtime | null = null;

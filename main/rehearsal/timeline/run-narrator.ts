@@ -1,5 +1,5 @@
-// Narrates a run from its journal events and their causes. Covers the brokers, the quorum and the drill's own
-// partitions and groups, and ignores other topics.
+// Turns a run's journal events into sentences of commentary. It skips events about topics and groups that do not belong
+// to the drill.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
@@ -23,7 +23,7 @@ const faults: readonly JournalEntry['kind'][] = [
   'process.stopping',
   'fault.added',
 ];
-/** The kinds of journal event that can be the cause of a controller decision, such as a leader election. */
+/** The journal events that the commentary can name as the cause of a later event, such as a leader election. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
 export class RunNarrator {
@@ -34,7 +34,9 @@ export class RunNarrator {
   readonly #transactional = new Set<string>();
   #fault: JournalEvent | null = null;
 
-  /** `topics` are the drill's topics. If all except `_schemas` have the drill prefix, its groups do too. */
+  /**
+   * `topics` are the drill's topics. If their names have the drill prefix, only groups with that prefix are mentioned.
+   */
   constructor(topics: readonly string[]) {
     this.#topics = topics;
     this.#groupPrefix = topics.every((topic) => topic === schemasTopic || topic.startsWith(drillPrefix))
@@ -146,7 +148,7 @@ export class RunNarrator {
     }
   }
 
-  /** Appends the event's cause and the time since the last fault to the sentence. */
+  /** Appends the event's cause, if known, and the time since the last fault, if that fault was recent. */
   #narrateWithCause(event: JournalEvent, sentence: string, weight: NarratedSentence['weight']): NarratedSentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;

@@ -25,7 +25,7 @@ const ended = {
   untold: 0,
 } as const;
 
-it('shows each transaction from its first partition to its last marker, and marks fencing', () => {
+it('draws each transaction as a bar from its start to its completion, and shows producer fencing', () => {
   const lanes = buildTransactionLanes({
     topics: ['drill-ledger'],
     events: timed(

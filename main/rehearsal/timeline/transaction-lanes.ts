@@ -1,4 +1,5 @@
-// Builds a lane per transactional id, with a span for each transaction and a mark for each fencing.
+// Builds a timeline row for each transactional id, with a bar for each transaction and symbols for events such as
+// fencing.
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { isTransactionEntry, describeTransactionEvent, type TransactionEntry } from './transaction-sentences.ts';
@@ -12,7 +13,7 @@ type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
   readonly topics: readonly string[] | null;
 };
 
-/** Returns the lanes of the transactional ids that touch one of the topics, sorted by id. */
+/** Returns the timeline rows of the transactional ids that wrote to any of the topics, sorted by id. */
 export function buildTransactionLanes({ events, topics }: TransactionLaneInput): readonly TimelineLane[] {
   const byId = new Map<string, Timed[]>();
   const concerned = new Set<string>();
@@ -98,7 +99,7 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
   return { id: laneIdOf(id), label: shortId(id), kind: 'transaction', spans, marks };
 }
 
-/** Returns a lane label without the drill prefix. */
+/** Returns the row's label: `txn` and the transactional id without the drill prefix. */
 function shortId(id: string): string {
   return `txn ${id.replace(/^drill-/, '')}`;
 }

@@ -95,7 +95,10 @@ export function timeSinceFailureText(report: IncidentReport, atMs: number | null
   return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
 }
 
-/** Returns the times from the failure to each stage of the response. */
+/**
+ * Returns the times from the failure to the first symptom and the recovery. If a user was on call, it adds the times to
+ * notice and to diagnose it.
+ */
 export function buildIncidentFigures(report: IncidentReport): readonly VerdictFigure[] {
   const { feltAtMs, wellAtMs, onCall } = report;
   const after = (atMs: number | null, otherwise = 'never'): string => timeSinceFailureText(report, atMs) ?? otherwise;

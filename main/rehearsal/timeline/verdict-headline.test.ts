@@ -3,7 +3,10 @@ import type { DrillVerdict, ElectionRecord, ProducerVerdict } from '../../contra
 import type { IncidentReport } from '../../contract/incident-views.ts';
 import { buildVerdictHeadline } from './verdict-headline.ts';
 
-/** Returns the status and the sentence, with each colored clause written as `[tone: text]`. */
+/**
+ * Returns the status, the sentence and any unmet expectations as one string. A clause with a color is written as
+ * `[color name: text]`.
+ */
 function headline(changes: Partial<DrillVerdict>): string {
   const { status, parts, unmet } = buildVerdictHeadline({
     passed: true,

@@ -1,5 +1,5 @@
-// The sentence that a verdict leads with. Each clause has the color of the state that it reports. Whether the drill
-// passed is a separate matter: a drill that demonstrates data loss passes when records are lost.
+// Builds the one-sentence headline of a verdict. Its colors show what happened to the data, and not whether the drill
+// passed. For example, a drill that demonstrates data loss passes with a red headline.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import {
@@ -77,8 +77,8 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
 }
 
 /**
- * The measures that count mishandled records, most severe first. Each text follows the client's name in the headline,
- * as in "billing never processed 3 records".
+ * The metrics that count client failures, most severe first. Each text follows the client's name in the headline, as in
+ * "billing never processed 3 records".
  */
 const harms: readonly (readonly [measure: string, tone: StateTone, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
@@ -104,7 +104,7 @@ function describeHarms({ measures, producers, expectations }: DrillVerdict): rea
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       if (measure !== harm || client === undefined || count === null || count <= 0) return [];
-      // Every restart reprocesses some records, so mention reprocessing only if the drill has an expectation for it.
+      // Reprocessing is common after a restart, so mention it only if the drill has an expectation for it.
       if (harm === 'workedAgain' && !expectations.some((each) => each.measure === name)) return [];
       const acks = producers.find(({ producer }) => producer === client)?.acks;
       const subject =

@@ -1,5 +1,5 @@
-// Reconstructs client outages, from the first error on a partition through metadata refreshes and leader discovery to
-// the next acknowledgement. Each is linked to the election that the client waited for.
+// Reconstructs client outages, from the first error on a partition to the next acknowledgement. If a leader election
+// ended an outage, the two are linked.
 
 import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
 
@@ -20,7 +20,7 @@ export type ReconstructedOutage = {
   readonly refused: { readonly fromMs: number; readonly toMs: number } | null;
   /** Null if the partition never acknowledged another record. */
   readonly recoveredAtMs: number | null;
-  /** The election that the client waited for, or null if the leader did not change. */
+  /** The election that the client waited for, or null if none was found. */
   readonly election: ElectionRecord | null;
 };
 
@@ -39,7 +39,7 @@ export const outagePhaseLabels: Readonly<Record<OutagePhase['name'], string>> = 
   writing: 'until acknowledged',
 };
 
-/** An election can explain an outage only if it happened at most this long before the first error. */
+/** An election that happened more than this long before an outage's first error is not linked to that outage. */
 const electionWithinMs = 60_000;
 
 export function reconstructOutages(
@@ -107,13 +107,16 @@ function electionOf(
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
         decidedAtMs >= errorAtMs - electionWithinMs &&
-        // The fault that caused the election must also lie within `electionWithinMs` of the first error.
+        // The fault that caused the election must not be too old either.
         (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
     ) ?? null
   );
 }
 
-/** Splits an outage into phases, from the fault (if known) to the first acknowledgement. Omits empty phases. */
+/**
+ * Splits an outage into its non-empty phases, from the fault (if known) to the recovery. `endMs` is the end if the
+ * client never recovered.
+ */
 export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number): readonly OutagePhase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;

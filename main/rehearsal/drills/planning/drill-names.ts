@@ -1,5 +1,4 @@
-// Validates the names used in a drill file: topics, clients, broker roles and names defined with `as`. An unknown name
-// is reported together with the valid ones.
+// Validates the names used in a drill file, such as those of topics, clients, broker roles and metrics.
 
 import { findClosestName } from '../../../core/closest-name.ts';
 import type { DrillFile, DrillValuePath } from '../drill-file.ts';
@@ -50,7 +49,10 @@ export class DrillNameValidator {
     if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
   }
 
-  /** Returns null, after reporting a problem, if the text is not a role or a known name. */
+  /**
+   * Parses and validates a broker role. Reports a problem and returns null if the text is neither a role nor a name
+   * defined with `as`.
+   */
   role(text: string, path: DrillValuePath): BrokerRole | null {
     const role = parseBrokerRole(text);
     if (typeof role === 'string') {

@@ -14,8 +14,8 @@ import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 
 /**
- * Client timeouts for the laptop profile: a request to a frozen leader times out after 1.5 s instead of 30 s, and an
- * undeliverable record fails before the drill times out. The kafka profile keeps Kafka's defaults.
+ * Producer timeouts for the `laptop` cluster profile. They are shorter than Kafka's defaults, so that a drill does not
+ * spend long waiting for a frozen leader.
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 

@@ -1,4 +1,4 @@
-// The context shared by all planning functions: the file, its names and a callback for problems.
+// Types and helpers shared by the functions that convert a drill file into a plan.
 
 import type { DrillFile } from '../drill-file.ts';
 import type { DrillNameValidator, ReportProblem } from './drill-names.ts';

@@ -1,4 +1,4 @@
-// Converts each wait of a drill file into one condition.
+// Converts the `wait` settings of a drill file into conditions with timeouts.
 
 import type { DrillValuePath, DrillFileWait } from '../drill-file.ts';
 import type { TimedWait, WaitCondition } from '../drill-plan.ts';

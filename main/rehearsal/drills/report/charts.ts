@@ -1,4 +1,4 @@
-// Draws a report's SVG charts: lanes for brokers, clients and transactions, and curves on the same time axis.
+// Draws the SVG charts of the HTML report: the run's timeline, and line charts on the same time axis.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { buildLaneLegend, markPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
@@ -23,7 +23,7 @@ export function legendHtml(lanes: readonly TimelineLane[]): string {
   return `<p class="legend">${entries.join('')}</p>`;
 }
 
-/** Draws the same timeline as the Drills screen, with one row for each lane. */
+/** Draws the same timeline as the Drills screen. */
 export function renderTimelineSvg(run: DrillRunRecord, lanes: readonly TimelineLane[]): string {
   const x = scale(run);
   const bottom = lanes.length * laneHeight;
@@ -72,7 +72,7 @@ function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number,
   return `<text x="0" y="${middle + 4}">${text(lane.label)}</text><line x1="${labelWidth}" x2="${width}" y1="${middle}" y2="${middle}" stroke="var(--line)"/>${spans.join('')}${marks.join('')}${labels.join('')}`;
 }
 
-/** Draws a chart with its title and legend. The chart that the report leads with is taller. */
+/** Draws a chart with its title and legend. The report's main chart is taller than the others. */
 export function chartHtml(run: DrillRunRecord, chart: RunChart, isMain: boolean): string {
   const { title, lines, ceiling, note, format } = chart;
   const height = isMain ? 160 : 84;

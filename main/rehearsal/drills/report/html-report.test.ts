@@ -264,7 +264,7 @@ it('charts a producer that started after the first sample, with gaps for missing
   expect(/<path d="(M[^"]*)"/.exec(chart)?.[1]).toMatch(/^M[\d. ]+M[\d. ]+$/);
 });
 
-it('leads with one sentence and the main chart, and ends with the next drill', () => {
+it('the report starts with the verdict sentence and the main chart, and ends with the suggested next drill', () => {
   const report = renderHtmlReport(createRun({ drill: 'leader-crash', samples: [sample(100, 5)] }));
   const order = [
     'class="sentence"',

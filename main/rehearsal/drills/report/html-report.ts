@@ -1,5 +1,5 @@
-// Renders a run as a self-contained HTML file for readers without the app: the verdict, the main chart, the details and
-// the next drill. It loads no external resources and its only script is the replay.
+// Renders a run as a self-contained HTML file for readers without the app. The file loads no external resources, and
+// its only script plays the animated replay.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { renderReportPage, formatReportTime } from '../../report-page.ts';

@@ -1,4 +1,4 @@
-// The HTML report's section on an incident: the response times, the cause, the user's actions and the signs.
+// The HTML report's section on an incident: the response times, the cause, the user's actions and the symptoms.
 
 import {
   formatCauseOrRepair,

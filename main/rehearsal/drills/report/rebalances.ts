@@ -1,4 +1,4 @@
-// The report's rebalance section: member lanes for each group, as on the Groups screen.
+// The HTML report's rebalance section: a timeline of each group's members, as on the Groups screen.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
@@ -33,7 +33,7 @@ h3{font-size:13px;margin:20px 0 2px}.rebalance{position:relative;font-size:12px;
 .rebalance .nobody{border:1px dashed var(--bad);border-radius:3px;color:var(--bad);background:var(--bad-soft)}
 .rebalance .came{border-left:2px solid var(--ok);color:var(--ok)}.rebalance .out{border-left:2px solid var(--bad);color:var(--bad)}`;
 
-/** Limits on the rebalances per group and the lanes per rebalance. The report notes any truncation. */
+/** The maximum number of rebalances shown per group, and of members shown per rebalance. */
 const rebalancesMax = 12;
 const lanesMax = 40;
 

@@ -1,4 +1,4 @@
-// Renders a rehearsal's prediction beside its observation, for the HTML report and for the terminal.
+// Renders the predicted and the observed effects of a rehearsed outage side by side, as HTML and as terminal text.
 
 import type { DrillVerdict } from '../../../contract/drill-views.ts';
 import type { RehearsalResult } from '../../../contract/rehearsal-result.ts';

@@ -27,8 +27,8 @@ export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): st
 }
 
 /**
- * Keeps only the data that the replay displays. Reports get shared, and a drill may have run on a cluster with the
- * user's own topics and groups, so those are left out, along with paths, addresses and logins.
+ * Reduces a run to the data that the replay needs. Reports get shared, so this removes private details such as
+ * addresses, paths, and the user's own topics and groups.
  */
 function toReplayRecord(run: DrillRunRecord): ReplayRecord {
   const { topics, snapshot } = run;

@@ -1,4 +1,4 @@
-// The parts of the HTML report that mirror the verdict on the page: its sentence, ledger chart, figures and next step.
+// The parts of the HTML report that show the verdict, such as its headline, record counts and key figures.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
@@ -66,10 +66,7 @@ function phasesHtml(verdict: DrillVerdict): string {
   return `<p class="legend"><b>${text(outage.title)}: ${text(formatDuration(outage.ms))}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-/**
- * Renders the suggestion of what to run next. Returns an empty string for a probe trial, which is not part of the
- * course of drills.
- */
+/** Renders the suggestion of what to run next. Returns an empty string if the run is a trial of a probe. */
 export function nextStepHtml(run: DrillRunRecord): string {
   if (isProbeTrialRunId(run.runId)) return '';
   const next = chooseNextStep(run);

@@ -1,4 +1,4 @@
-// Computes the verdict for each producer's records and each group's lag.
+// Computes the results of each producer and consumer group for a run's verdict.
 
 import type { ClientOutage, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';

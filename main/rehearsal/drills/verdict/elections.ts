@@ -16,7 +16,7 @@ type Entry<Kind extends JournalEntry['kind']> = Extract<JournalEntry, { kind: Ki
 type Timed<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
 
 export type ElectionEvidence = {
-  /** The start of the run, to which all `atMs` values are relative. */
+  /** The monotonic time at which the run started. The times of acknowledgements and errors are relative to it. */
   readonly originMs: number;
   readonly events: readonly JournalEvent[];
   readonly steps: readonly DrillStepRecord[];
@@ -65,8 +65,8 @@ export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // Add the time of each broker shutdown and kill as well. A rolling restart is a single step, but it can cause an
-  // election with every broker that it stops.
+  // Also treat each broker shutdown and kill as a fault. A rolling restart is a single step, but each broker that it
+  // stops can cause an election.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }

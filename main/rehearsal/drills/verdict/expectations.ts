@@ -20,7 +20,10 @@ export function checkExpectation(measure: string, bound: ExpectationBound, measu
   return { measure, expected: texts.join(', ') || 'anything', actual, passed };
 }
 
-/** The expectations that every incident has: the person on call finds the cause, and the clients recover. */
+/**
+ * Checks an incident's built-in expectations: the clients recovered and, if a user was on call, the user found the
+ * cause.
+ */
 export function checkIncidentExpectations(
   report: IncidentReport,
   measures: DrillMetrics,

@@ -5,7 +5,7 @@ import { checkHistory } from '../../delivery-checks/check-history.ts';
 import type { HistoryEvent, IsrSnapshot } from '../../delivery-checks/history.ts';
 import type { RunEvidence } from './evidence.ts';
 
-/** Describes each violation, starting with the name of its rule. */
+/** Returns one message per violation, starting with the name of the violated rule. */
 export function findGuaranteeViolations(evidence: RunEvidence): string[] {
   const { clients, logs, prefix, plan } = evidence;
   const skipping = new Set(

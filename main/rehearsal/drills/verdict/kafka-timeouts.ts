@@ -34,7 +34,7 @@ export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsIn
       } else if (entry.kind === 'broker.controlledShutdown') fenced.add(entry.brokerId);
       else if (entry.kind === 'broker.unfenced') fenced.delete(entry.brokerId);
       else if (entry.kind === 'quorum.prospective') found.add('controller.quorum.fetch.timeout.ms');
-      // A broker that leaves the ISR without having been fenced was removed because replica.lag.time.max.ms expired.
+      // If an unfenced broker leaves the ISR, assume that replica.lag.time.max.ms expired.
       else if (entry.kind === 'partition.isrShrunk' && entry.changed.some((id) => !fenced.has(id)))
         found.add('replica.lag.time.max.ms');
     }

@@ -1,5 +1,5 @@
-// Checks whether a group read each key's records in send order. Kafka preserves order within a partition, but a key
-// that moves to another partition can overtake its backlog in the old one.
+// Checks whether a group read each key's records in send order. If a key moves to another partition, its new records
+// can be read before those left in the old partition.
 
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import { OffsetSet } from '../../clients/offset-set.ts';

@@ -86,7 +86,7 @@ test('does not count records lost with acks=0 as acknowledged', () => {
   expect(ledgerOf('acks-0', [sending(0)])).toMatchObject({ sent: 1, lost: 1, lostAcknowledged: 0 });
 });
 
-test("builds a copier's ledger from its output", () => {
+test("counts a copier's lost and duplicated records from its output", () => {
   const copier = plan.copiers[0];
   if (copier === undefined) throw new Error('no copier');
   const copiesByInput = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));

@@ -17,15 +17,18 @@ test('clearLogBasedMetrics sets the total and per-client metrics that depend on 
 test.each([
   ['first', [3, 0]],
   ['last', [0, 3]],
-])('a total is unknown if the losses of the %s program are unknown', (_position, waitingCounts) => {
-  const programs = new Map(
-    waitingCounts.map((waiting) => [
-      waiting > 0 ? 'unfinished' : 'finished',
-      { counts: () => ({ records: 10, lost: [], twice: [], waiting }), standstills: 1, baseline: null },
-    ]),
-  );
-  const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
-  const metrics = computeClientMetrics([], [], evidence as unknown as RunEvidence, 0);
-  expect(metrics).toMatchObject({ 'recordsLost.finished': 0, 'recordsLost.unfinished': null, handled: 17 });
-  expect(checkExpectation('recordsLost', 0, metrics)).toMatchObject({ actual: null, passed: false });
-});
+])(
+  'the total of lost records is unknown if the %s of two programs has unfinished records',
+  (_position, waitingCounts) => {
+    const programs = new Map(
+      waitingCounts.map((waiting) => [
+        waiting > 0 ? 'unfinished' : 'finished',
+        { counts: () => ({ records: 10, lost: [], twice: [], waiting }), standstills: 1, baseline: null },
+      ]),
+    );
+    const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
+    const metrics = computeClientMetrics([], [], evidence as unknown as RunEvidence, 0);
+    expect(metrics).toMatchObject({ 'recordsLost.finished': 0, 'recordsLost.unfinished': null, handled: 17 });
+    expect(checkExpectation('recordsLost', 0, metrics)).toMatchObject({ actual: null, passed: false });
+  },
+);

@@ -28,7 +28,10 @@ const maxAggregatedMeasures: ReadonlySet<string> = new Set([
 
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
-/** Sets every metric that is computed from the final logs to null (unknown). Use it when the logs could not be read. */
+/**
+ * Sets the producers' log-based metrics, such as `lost`, and `violations` to null (unknown). Use it when the logs could
+ * not be read.
+ */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
@@ -62,7 +65,8 @@ export function computeClientMetrics(
   for (const [name, program] of clients.programs) {
     const { records, lost, twice, waiting } = program.counts();
     const { standstills } = program;
-    // If the program received no records or has not finished all of them, its losses are unknown rather than zero.
+    // If the program received no records or has not finished all of them, a count of zero proves nothing, so report it
+    // as unknown.
     const isUnknown = records === 0 || waiting > 0;
     const of = (fates: readonly unknown[]): number | null => (isUnknown && fates.length === 0 ? null : fates.length);
     const earlyCommits = program.baseline?.earlyCommits.length ?? null;
@@ -176,7 +180,10 @@ function truncatedRecords(events: RunEvidence['events'], topics: ReadonlySet<str
   return count;
 }
 
-/** Returns durations since the incident began. Null means that the event never happened. */
+/**
+ * Returns the time from the start of the incident to its first symptom, notice, diagnosis and recovery. Null means that
+ * the event never happened.
+ */
 export function computeIncidentMetrics({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): DrillMetrics {
   const since = (atMs: number | null | undefined) =>
     atMs === null || atMs === undefined || brokeAtMs === null ? null : Math.max(0, atMs - brokeAtMs);

@@ -46,7 +46,7 @@ test('merges consecutive immediate failures into one outage', () => {
   ]);
 });
 
-test('firstFaultAtMs returns the start of the first step that breaks something', () => {
+test('firstFaultAtMs returns the start time of the first step that injects a fault or crashes a client', () => {
   const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): DrillStepRecord => {
     return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
   };

@@ -33,7 +33,10 @@ const clientFailureActions: ReadonlySet<string> = new Set([
   'freezeCopier',
 ]);
 
-/** Returns the time of the first fault or client failure, or 0 if there was none. */
+/**
+ * Returns the start time of the first step that injects a fault, or that stops, crashes or hangs a client. Returns 0 if
+ * there is no such step.
+ */
 export function firstFaultAtMs({
   steps,
   plan,

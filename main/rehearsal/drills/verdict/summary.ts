@@ -9,10 +9,7 @@ import type { DrillMetrics } from './metrics.ts';
 export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
-  /**
-   * The results of the expectations in the drill file. The built-in expectations of an incident are not included,
-   * because `incident` is summarized separately.
-   */
+  /** The checked expectations, except an incident's diagnosis and repair. Those are summarized from `incident`. */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
   measures: DrillMetrics,
@@ -35,7 +32,7 @@ export function summarizeVerdict(
 }
 
 /**
- * Formats the record counts of all producers. If the drill has no producers, formats those of the user's program
+ * Formats the producers' total record counts. If the drill has programs but no producers, formats the programs' counts
  * instead.
  */
 function countedText(producers: readonly ProducerVerdict[], measures: DrillMetrics): string {

@@ -57,7 +57,7 @@ export const deliveryFaults: readonly DeliveryFault[] = [
 
 const drillPrefix = 'delivery-';
 
-/** Returns the name of a fault's drill, by which its runs are looked up. */
+/** Returns the name of the drill for a fault. Saved runs are looked up by this name. */
 export const deliveryDrillName = (fault: DeliveryFault['name']): string => drillPrefix + fault;
 
 const copied = (more: number): string => `  - wait: { copied: { by: exactly-once, more: ${more} }, within: 60s }`;

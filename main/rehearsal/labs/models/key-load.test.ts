@@ -56,7 +56,7 @@ test('computeKeyLoad assigns each key to the partition that a producer would cho
     expected[partition] = (expected[partition] ?? 0) + share;
   }
   for (const { partition, share } of load.partitions) expect(share).toBeCloseTo(expected[partition] ?? 0, 9);
-  // Each of the three hot keys has its own flow, and the null entry combines all other keys.
+  // Each of the three hot keys has its own entry, and the null entry combines all other keys.
   expect(load.flows.map(({ key }) => key)).toEqual(['shoes', 'games', 'phones', null]);
   expect(sum(load.flows.flatMap(({ to }) => [...to.values()]))).toBeCloseTo(1, 9);
   const busiest = Math.max(...load.members.map(({ utilisation }) => utilisation));

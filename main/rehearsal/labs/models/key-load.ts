@@ -8,10 +8,10 @@ import { hashKey, type HashedKey } from './key-stream.ts';
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
 export type KeyTrafficByPartition = {
-  /** The record key. Null stands for all the remaining keys, which are combined into one entry. */
+  /** The record key, or null for the entry that combines all remaining keys. */
   readonly key: string | null;
   readonly share: number;
-  /** Maps each partition to the fraction of the whole stream that it receives with this key. */
+  /** Maps each partition to the fraction of all records that have this key and go to that partition. */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -153,7 +153,7 @@ export function computeSkew(loads: readonly number[]): SkewMetrics {
   };
 }
 
-/** The highest utilisation at which a consumer counts as keeping up. Above it, the consumer's lag fluctuates. */
+/** The highest utilisation at which a consumer counts as keeping up. It is below 1 to leave headroom. */
 const utilisationMax = 0.8;
 
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };

@@ -1,5 +1,5 @@
-// Key streams for the key-skew lab: the keys and each one's exact share of the records. The page predicts loads from a
-// stream, and a run on a real cluster sends it.
+// Generates the key distributions ("key streams") of the key-skew lab: the keys and each key's share of the records.
+// The UI's predictions and the lab's producer both use them.
 
 import type { KeyTrafficShare, KeyDistribution } from '../../../contract/lab-views.ts';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';

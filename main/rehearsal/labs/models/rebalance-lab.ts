@@ -32,7 +32,7 @@ export const rebalanceEvents: readonly RebalanceEvent[] = [
 const verbs = { joins: 'addMember', leaves: 'stopMember', dies: 'crashMember' } as const;
 const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 
-/** Returns the name of an event's drill, by which its runs are looked up. */
+/** Returns the name of the drill for an event. Saved runs are looked up by this name. */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
 export function generateRebalanceLabDrill({ name, title, story }: RebalanceEvent): string {
