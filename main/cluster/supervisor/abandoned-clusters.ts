@@ -17,9 +17,11 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // Skip a directory that Highwater did not create for an ephemeral cluster. Also skip one without a lock file,
-      // because another process may have just created it.
-      if (!disk.exists(`${path}/highwater/lock`) || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
+      // Only a stale lock shows that a cluster was abandoned. Without a lock file, another process is about to use the
+      // directory or is deleting it. Check the holder first, because it may release the lock between the two checks.
+      const lock = `${path}/highwater/lock`;
+      const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
+      if (!isStale || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();
