@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
+import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { ClusterClient } from './cluster-client.ts';
 
@@ -60,6 +61,8 @@ test('requests are rejected when a different cluster responds at the same addres
   const creation = client.sendToAny(createTopicsApi, { topics, timeoutMs: 2000 }, 2000);
   await expect(world.settle(creation)).rejects.toMatchObject(refusal);
   await expect(world.settle(client.send(1, listGroupsApi, {}))).rejects.toMatchObject(refusal);
+  const unacknowledged = client.post(1, produceApi, { acks: 0, timeoutMs: 1000, topicData: [] });
+  await expect(world.settle(unacknowledged)).rejects.toMatchObject(refusal);
   await expect(world.settle(client.refresh(null))).rejects.toMatchObject(refusal);
   expect((await cluster.metadata(1, 'orders')).partitions).toHaveLength(0);
 });

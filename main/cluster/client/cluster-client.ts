@@ -244,7 +244,8 @@ export class ClusterClient {
    * Sends a request that has no response, such as Produce with acks=0. Returns false if the connection has closed in
    * the meantime.
    */
-  post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>): Promise<boolean> {
+  async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>): Promise<boolean> {
+    this.requireSameCluster();
     return this.#connections.post(nodeId, api, body);
   }
 
