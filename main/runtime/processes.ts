@@ -32,9 +32,9 @@ export type Processes = {
    * detects a reused pid.
    */
   lockHolder(path: string): number | null;
-  /** Returns a process's command line, or null if the platform cannot provide it. */
+  /** Returns a process's command line, or null if the process does not exist or the platform cannot provide it. */
   commandLine(pid: number): string | null;
   signal(pid: number, name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
-  /** Returns a process's resident memory in bytes, or null if the platform cannot provide it. */
+  /** Returns a process's resident memory in bytes, or null if the process does not exist or the system has no /proc. */
   residentBytes(pid: number): number | null;
 };

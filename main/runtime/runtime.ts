@@ -1,5 +1,6 @@
-// The engine's interface to the machine. All nondeterminism enters through a Runtime, so the same broker code runs as a
-// real process (runtime/node) or as one of many nodes under a virtual clock (runtime/simulated).
+// The engine's interface to the machine. A broker gets its time, randomness, disk and network from a Runtime, so the
+// same broker code runs as a real process (runtime/node) or as one of many nodes under a virtual clock
+// (runtime/simulated).
 //
 // Disk reads and writes are synchronous. A write to the page cache takes only 16 µs, whereas asynchronous writes cost
 // twice the CPU and can be reordered.
@@ -38,7 +39,9 @@ export type Random = {
   bytes(count: number): Uint8Array;
 };
 
-/** The disk errors that the engine distinguishes. The platform's original error is kept in `cause`. */
+/**
+ * The disk errors that the engine distinguishes. A DiskError keeps the platform's original error, if any, in `cause`.
+ */
 export type DiskErrorCode =
   | 'not-found'
   | 'exists'
@@ -63,7 +66,9 @@ export class DiskError extends Error {
   }
 }
 
-/** An open file. Writes are visible to reads immediately, but survive a power loss only after a sync. */
+/**
+ * An open file. Writes are visible to reads immediately, but are guaranteed to survive a power loss only after a sync.
+ */
 export type File = {
   readonly path: string;
   size(): number;
@@ -117,7 +122,7 @@ export type Disk = {
   writeFileAtomic(path: string, bytes: Uint8Array): void;
   modifiedMs(path: string): number;
   setModifiedMs(path: string, ms: number): void;
-  /** Writes a marker file that `hasKeptPower` later uses to detect a reboot or power loss. */
+  /** Writes a small file that `hasKeptPower` later checks to detect a reboot or power loss. */
   markPower(path: string): void;
   /**
    * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
@@ -136,8 +141,8 @@ export type Disk = {
 export type ConnectionReceivers = {
   onData(chunk: Buffer): void;
   /**
-   * Called after `onData`. The receiver may return its own buffer for the next read, which saves a copy, or null to
-   * use the default buffer.
+   * Lets the receiver supply its own buffer for the next read, which saves a copy. Return null to use the default
+   * buffer. A connection may ignore this callback, as TLS connections do.
    */
   nextReadBuffer?(): Buffer | null;
   onClose(reason: Error | null): void;
@@ -157,8 +162,8 @@ export type Connection = {
    */
   handle(receivers: ConnectionReceivers): void;
   /**
-   * Queues bytes in order. Returns false if the connection is closed or the peer is reading too slowly. Stop writing
-   * then until `onDrain` is called.
+   * Queues bytes in order. Returns false if the peer is reading too slowly, in which case the caller should stop
+   * writing until `onDrain` is called. Also returns false if the connection is closed.
    */
   write(chunks: readonly Uint8Array[]): boolean;
   /** Bytes that `write` has accepted but the operating system has not yet taken. */
@@ -195,8 +200,8 @@ export type ConnectOptions = {
   /** The time limit for establishing the connection, including any TLS handshake. */
   readonly timeoutMs: number;
   /**
-   * The TLS context, or undefined for plaintext. With TLS, `connect` resolves only after the handshake, or rejects with
-   * a 'handshake' NetworkError.
+   * The TLS context, or null or undefined for plaintext. With TLS, `connect` resolves only after the handshake. A
+   * failed handshake rejects with a 'handshake' NetworkError.
    */
   readonly tls?: ClientTlsContext | null;
 };

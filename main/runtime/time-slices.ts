@@ -5,9 +5,7 @@
 import type { Clock } from './runtime.ts';
 
 const sliceMs = 8;
-/**
- * The length of a new task's first time slice if other tasks are already queued. Most tasks finish within this time.
- */
+/** The length of a new task's first time slice if other tasks are already queued. */
 const contendedSliceMs = 2;
 
 type Work = {
@@ -43,7 +41,10 @@ function wait(clock: Clock, work: Work): void {
   clock.soon(() => runQueuedTasks(clock));
 }
 
-/** Runs queued tasks for up to `sliceMs` in total. An unfinished task moves to the back of the queue. */
+/**
+ * Runs queued tasks until `sliceMs` has passed or each task has had one slice. An unfinished task moves to the back of
+ * the queue.
+ */
 function runQueuedTasks(clock: Clock): void {
   const waiting = queueByClock.get(clock) ?? [];
   const endMs = clock.monotonicMs() + sliceMs;

@@ -14,7 +14,10 @@ export type TlsVersion = 'TLSv1.2' | 'TLSv1.3';
 
 /** The settings that servers and clients share. */
 export type TlsSettings = {
-  /** The trusted certificate authorities as PEM, or null to use the platform's trust store. */
+  /**
+   * The trusted certificate authorities as PEM. Null trusts Node's bundled authorities and those in
+   * `NODE_EXTRA_CA_CERTS`.
+   */
   readonly trusted: string | null;
   readonly oldestVersion: TlsVersion;
   readonly newestVersion: TlsVersion;
@@ -43,8 +46,8 @@ export type TlsContext = {
   /** The certificate's subject alternative names with their types, such as `DNS:localhost`. */
   readonly certificateHosts: readonly string[];
   /**
-   * Whether a peer that uses `other` would trust this context's certificate. Always true if `other` uses the platform's
-   * trust store, which is not checked.
+   * Whether a peer that uses `other` would trust this context's certificate. Always true if `other` uses the default
+   * authorities, which are not checked.
    */
   isTrustedBy(other: TlsContext): boolean;
   /** The wall-clock time at which the certificate expires. */

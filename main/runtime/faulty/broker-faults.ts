@@ -1,5 +1,6 @@
-// The faults that one broker injects into itself, as plain data. The supervisor sends the complete set whenever the set
-// changes. main/cluster/faults/ computes the set from the faults that the user has injected (core/faults.ts).
+// The faults that one broker injects into itself, as plain data. main/cluster/faults/ derives them from the faults that
+// the user has injected into the cluster (core/faults.ts). The supervisor sends the broker the complete set whenever it
+// changes.
 
 import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults.ts';
 import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';

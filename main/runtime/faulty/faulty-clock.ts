@@ -1,4 +1,4 @@
-// A wall clock with an offset or a different rate. As on a real machine, the monotonic clock and timers are unaffected.
+// A wall clock with an offset or a different rate. The monotonic clock and timers are unaffected.
 
 import type { Clock, Timer } from '../runtime.ts';
 import type { ClockFaults } from './broker-faults.ts';

@@ -33,9 +33,9 @@ export class FaultyConnection implements Connection {
   #unwatch: () => void = () => undefined;
 
   /**
-   * For an outgoing connection, pass the link to the peer. For an accepted connection, the peer is not known yet, so
-   * pass a function that selects the link from the first bytes received. If that function returns null, no faults
-   * apply.
+   * For an outgoing connection, `link` is the link to the peer. For an accepted connection, the peer is not known yet,
+   * so `link` is a function that selects the link from the first bytes received. If that function returns null, no
+   * faults apply.
    */
   constructor(clock: Clock, base: Connection, link: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;
@@ -162,7 +162,10 @@ export class FaultyConnection implements Connection {
     this.#updateReading();
   }
 
-  /** Pauses the socket while incoming data cannot be delivered, so that a cut link fills the peer's send buffer. */
+  /**
+   * Pauses or resumes the socket. It is paused while incoming data cannot be delivered, so that a cut link fills the
+   * peer's send buffer.
+   */
   #updateReading(): void {
     const incoming = this.#in;
     const mustPause = this.#isPaused || (incoming !== null && (incoming.isCut || incoming.heldBytes >= inHeldBytesMax));

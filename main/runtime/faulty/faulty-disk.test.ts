@@ -48,7 +48,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('safe');
   });
 
-  it('invalidates the power-loss marker files, even though the real machine keeps running', () => {
+  it('removes the files written by markPower, so that a restarted broker detects the power loss', () => {
     nodeDisk().markPower(at('former'));
     expect(disk.hasKeptPower(at('former'))).toBe(true);
     disk.markPower(at('mark'));
@@ -140,7 +140,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('topic-0-delete/log')).toBe('safe');
   });
 
-  it('a torn power loss may keep some unsynced bytes, but never loses synced ones', () => {
+  it('a power loss with torn writes may keep some unsynced bytes, but never loses synced ones', () => {
     const lengths = new Set<number>();
     for (let seed = 0; seed < 20; seed++) {
       const each = new FaultyDisk({ base: nodeDisk(), clock: nodeClock(), block: () => undefined });
@@ -156,7 +156,7 @@ describe('FaultyDisk on power loss', () => {
     expect(lengths.size).toBeGreaterThan(10);
   });
 
-  it('fails every operation after the power loss', () => {
+  it('fails to write or open files after the power loss', () => {
     const file = disk.open(at('log'), 'create');
     disk.losePower(null);
     expect(() => file.write(bytes('x'), 0)).toThrow(code('io'));

@@ -37,7 +37,9 @@ export class FaultyDisk implements Disk {
   #hasFaults = false;
   #usedBytes = 0;
   #hasLostPower = false;
-  /** The paths of the power-loss marker files (see `Disk.markPower`) that this process has written or checked. */
+  /**
+   * The files of `markPower` and `hasKeptPower`, which a broker uses to detect a power loss. `losePower` removes them.
+   */
   readonly #powerMarks = new Set<string>();
 
   constructor(options: FaultyDiskOptions) {
@@ -61,8 +63,8 @@ export class FaultyDisk implements Disk {
   }
 
   /**
-   * Rolls the disk back to its synced state. With `torn`, a random part of the unsynced changes survives. All later
-   * operations fail.
+   * Rolls the disk back to its synced state. If `torn` is given, it selects a random part of the unsynced changes to
+   * survive. Later reads, writes and syncs fail.
    */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
     this.#hasLostPower = true;
@@ -80,7 +82,8 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#directoryChanges.rollBack(this.#base, torn);
-    // Remove the power-loss marker files. The real machine did not reboot, so they would otherwise still be valid.
+    // Remove the files that `markPower` wrote. The real machine did not reboot, so `hasKeptPower` would otherwise
+    // report that no power was lost.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }

@@ -6,9 +6,9 @@ import type { UnsyncedFile } from './unsynced-file.ts';
 
 /** The services that a file needs from its disk. */
 export type FaultyFileDependencies = {
-  /** Throws if an active fault fails the operation. */
+  /** Applies the active faults to an operation. It may throw a DiskError, or block to simulate a slow write. */
   check(operation: DiskOperation, path: string): void;
-  /** Reserves space for up to `bytes` more bytes and returns how many fit. */
+  /** Reserves space for up to `bytes` more bytes and returns how many fit. Throws if the disk is already full. */
   room(path: string, bytes: number): number;
   syncDelay(): { block(): void; wait(): Promise<void> | null };
   directoryChangeMark(): number;

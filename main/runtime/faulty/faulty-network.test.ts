@@ -135,7 +135,7 @@ describe('a cut link', () => {
     expect(received.equals(Buffer.concat(parts))).toBe(true);
   });
 
-  it('holds responses but passes requests when only the incoming direction is cut', async () => {
+  it('delivers requests but holds back responses when only the incoming direction is cut', async () => {
     const side = await connect();
     let receivedText = '';
     await until(() => echoes.length === 1);

@@ -17,15 +17,15 @@ export type FaultyRuntimeOptions = {
 
 export type FaultyRuntime = {
   readonly runtime: Runtime;
-  /** Replaces the set of active faults. */
+  /** Replaces the active clock, disk, link and `hold` faults. The broker's request handlers apply `faults.errors`. */
   apply(faults: BrokerFaults): void;
   /** Replaces the ports of the other brokers. */
   setPeerPorts(neighbours: PeerBrokerPorts): void;
   /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;
   /**
-   * Discards the unsynced data. With `torn`, a random part of it survives. The process must then exit without doing
-   * anything else.
+   * Simulates a power loss by discarding unsynced data. With `torn`, a random part of that data survives. The process
+   * must exit right after this call.
    */
   losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
 };

@@ -43,7 +43,7 @@ export class InFlightDataQueue {
     return this.#heldBytes;
   }
 
-  /** Sends a copy of the chunks. */
+  /** Queues a copy of the chunks for delivery. */
   sendData(chunks: readonly Uint8Array[]): void {
     const bytes = Buffer.concat(chunks);
     for (let start = 0; start < bytes.length; start += pieceBytesMax) {

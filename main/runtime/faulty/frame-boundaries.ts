@@ -15,7 +15,7 @@ export type RequestHeaderFields = {
 };
 
 export class FrameBoundaryTracker {
-  /** The number of bytes until the next frame begins. */
+  /** How many bytes of the current frame are still to come in later chunks. */
   #left = 0;
   /** Accumulates a length prefix that is split across chunks. */
   #length = 0;

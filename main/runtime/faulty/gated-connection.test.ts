@@ -1,5 +1,5 @@
-// Tests GatedConnection on real sockets: clients and brokers send requests to a server on which `hold` faults intercept
-// messages.
+// Tests InterceptingConnection on real sockets: clients and brokers send requests to a server on which `hold` faults
+// intercept messages.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
@@ -158,7 +158,7 @@ test('holds a response after its request was handled, and queues later responses
   await until(() => shop.answers.length === 3);
 });
 
-test('a dropped message never arrives, and its connection breaks', async () => {
+test('dropping a held request discards the request and closes its connection', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
   shop.ask(fetch, 1);
@@ -184,7 +184,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('a hold fault matches by peer or client id, and ignores Highwater’s own clients unless it names them', async () => {
+test('a hold fault matches by peer or client id, and matches a Highwater client only by explicit client id', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

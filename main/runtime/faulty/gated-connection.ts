@@ -119,8 +119,8 @@ export class InterceptingConnection implements Connection {
   }
 
   /**
-   * Delivers the buffered data, up to the next request that must be held. If `passesFirst` is true, the first request
-   * has just been released and is delivered without a check.
+   * Delivers the buffered data, stopping at a request that must be held or whose header is incomplete. If `passesFirst`
+   * is true, the first request has just been released and is delivered without a check.
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);

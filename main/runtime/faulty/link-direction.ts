@@ -1,5 +1,5 @@
-// One direction of the link to one peer. It computes the arrival time of the bytes sent over it. All connections to
-// that peer share this object, and therefore share any bandwidth limit.
+// One direction of the link to one peer broker, or to all clients. It computes the arrival time of the bytes sent over
+// it. All connections on the link share this object, and therefore share any bandwidth limit.
 
 import { faultFreeLink, type LinkCondition } from '../../core/link-conditions.ts';
 import type { Clock, Random, Timer } from '../runtime.ts';
@@ -67,7 +67,10 @@ export class LinkDirection {
     return () => this.#watchers.delete(notify);
   }
 
-  /** Returns the monotonic time at which bytes sent now reach the other end, or Infinity while the link is cut. */
+  /**
+   * Returns the monotonic time at which bytes sent now reach the other end, or Infinity while the link is cut. Under a
+   * bandwidth limit, the call also reserves the time needed to transmit them.
+   */
   arrivalMs(byteCount: number): number {
     const { delayMs, jitterMs, loss, bytesPerSecond } = this.#condition;
     if (this.#isCut) return Infinity;
@@ -80,7 +83,7 @@ export class LinkDirection {
     return sentMs + Math.max(0, delayMs + jitter) + this.#retransmissionMs(byteCount, loss);
   }
 
-  /** The round-trip time, which is how long a connection takes to establish. */
+  /** Samples a round-trip time, for simulating the TCP handshake. */
   static roundTripMs(out: LinkDirection, incoming: LinkDirection): number {
     const now = out.#clock.monotonicMs();
     return out.arrivalMs(1) - now + (incoming.arrivalMs(1) - now);

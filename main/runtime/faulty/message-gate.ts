@@ -1,5 +1,5 @@
-// Applies `hold` faults across all connections that a broker has accepted. Each fault intercepts one message, which is
-// released when the fault is removed.
+// Applies `hold` faults across all connections that a broker has accepted. Each fault intercepts one message, and holds
+// it until the fault is removed or the message is dropped.
 
 import type { MessagePart } from '../../core/faults.ts';
 import { faultPeerIncludes, type LinkEnd } from '../../core/link-conditions.ts';

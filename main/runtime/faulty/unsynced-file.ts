@@ -1,6 +1,6 @@
 // Tracks what a power loss would do to one file: how much of the file is synced, and the original contents of synced
-// ranges that have since been overwritten or truncated. Tracking an append is cheap, because an append overwrites no
-// synced bytes and so nothing must be read or saved.
+// ranges that have since been overwritten or truncated. Tracking an append is cheap, because no synced bytes need to be
+// saved.
 
 import type { Random } from '../runtime.ts';
 
@@ -19,7 +19,7 @@ export type RollbackTarget = {
 };
 
 /**
- * One overwrite or truncation can be rolled back only if it affects at most this many synced bytes. A larger change is
+ * The most synced bytes that are saved for one overwrite or truncation. A larger change cannot be rolled back, and is
  * treated as durable. Without the limit, truncating an index file during recovery would read its ten megabytes of
  * preallocated space.
  */
@@ -75,14 +75,17 @@ export class UnsyncedFile {
     return Math.max(0, this.#dataEnd - this.#syncedSize) + this.#keptBytes;
   }
 
-  /** Saves the synced bytes that a write is about to overwrite. `read` returns the file's current contents. */
+  /**
+   * Records a write from `position` to `end`, and saves the synced bytes that it is about to overwrite. `read` returns
+   * the file's current contents.
+   */
   beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     if (position < this.#syncedSize) this.#keep(position, Math.min(end, this.#syncedSize), read);
     if (end > this.size) this.size = end;
     if (end > this.#dataEnd) this.#dataEnd = end;
   }
 
-  /** Saves the synced bytes that a truncation is about to remove. */
+  /** Records a truncation, and saves the synced bytes that it is about to remove. */
   beforeTruncate(length: number, read: (position: number, length: number) => Buffer): void {
     if (length < this.#syncedSize) {
       this.#keep(length, this.#syncedSize, read);

@@ -6,8 +6,8 @@ import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 
 /**
- * The memory limit for saved copies of overwritten or truncated bytes. Beyond this limit, all files are treated as
- * synced, as if the OS had flushed its page cache.
+ * The memory limit for saved copies of overwritten or truncated bytes. See `addSavedBytes` for what happens when it is
+ * exceeded.
  */
 const keptBytesMax = 64 * 1024 * 1024;
 /** `#prune` does not run until this many files are tracked. */

@@ -1,5 +1,5 @@
-// Tracks the directory changes that a power loss would undo: every creation, rename and removal since the last sync of
-// any file. Journaling file systems (ext4, XFS, APFS) commit these changes in order. Any sync therefore makes all
+// Tracks the directory changes that a power loss would undo: the creations, renames and removals that are not durable
+// yet. Journaling file systems (ext4, XFS, APFS) commit these changes in order. Syncing any file therefore makes all
 // earlier changes durable, and a power loss undoes only the most recent ones.
 
 import type { Disk, Random } from '../runtime.ts';

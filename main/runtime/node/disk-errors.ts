@@ -4,7 +4,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { DiskErrorCode } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 
-/** Returns the code of a Node system error, such as `ENOENT`, or null for any other value. */
+/** Returns an error's `code`, such as `ENOENT`, or null if it has no string code. */
 export function systemErrorCode(error: unknown): string | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null;
   return typeof error.code === 'string' ? error.code : null;

@@ -5,7 +5,7 @@ import { nodeClock } from './node-clock.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
 
 test.each(['at', 'soon'] as const)(
-  'includes a blocking clock.%s callback in the longest event-loop iteration',
+  'counts the time that a clock.%s callback blocks toward the longest event-loop iteration',
   async (how) => {
     const monitor = new EventLoopMonitor();
     const clock = monitor.watched(nodeClock());
@@ -26,7 +26,7 @@ test.each(['at', 'soon'] as const)(
   },
 );
 
-test('a stall from an expired period does not hide a later, shorter stall', () => {
+test('reports a recent stall after an older, longer stall has expired', () => {
   let nowMs = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => now.mockRestore());

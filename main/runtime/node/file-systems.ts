@@ -1,6 +1,6 @@
-// Detects whether a file is stored on a local device or on a server (FUSE, 9P, NFS, or a folder shared with a virtual
-// machine). A server may lose data that this machine has written, and syncing the whole file system does not guarantee
-// that the data has reached the server's disk. Linux only.
+// Classifies Linux file systems as local or not. A file system that is backed by a server (FUSE, 9P, NFS, or a folder
+// shared with a virtual machine) may lose data that this machine has written. Syncing such a file system as a whole
+// does not guarantee that the data has reached the server's disk.
 
 import { statfsSync } from 'node:fs';
 
@@ -16,10 +16,10 @@ const overlay = 0x794c7630;
 const onDevice = new Set(Object.values(kinds));
 const localTypes = new Set([...onDevice, zfs, overlay]);
 
-/** Whether syncing a whole file system of this type makes all writes durable and reports any failure. */
+/** Whether it is known that syncing a whole file system of this type flushes all writes and reports any failure. */
 export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
 
-/** Whether a file system of this type retains written data for as long as this machine keeps running. */
+/** Whether this type of file system is known to retain written data for as long as this machine keeps running. */
 export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
 export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedType(typeOf(descriptor));

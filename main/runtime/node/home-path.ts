@@ -1,4 +1,5 @@
-// Expands `~` in paths that did not pass through a shell, such as those typed into a form or read from a file.
+// Expands a leading `~` in paths that did not pass through a shell, such as those typed into a form or read from a
+// file.
 
 import { homedir } from 'node:os';
 import { join } from 'node:path';

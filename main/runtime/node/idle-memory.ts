@@ -12,8 +12,8 @@ const checkIntervalMs = 3000;
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
 /**
- * Memory use must grow by this factor before the next forced garbage collection. A collection is expensive with a large
- * heap: 0.25 CPU seconds with ten thousand partitions.
+ * Memory use must grow by this factor, and by at least `growthBytesMin`, before the next forced full garbage
+ * collection. A collection is expensive with a large heap: 0.25 CPU seconds with ten thousand partitions.
  */
 const growthMin = 1.25;
 /**
@@ -22,14 +22,14 @@ const growthMin = 1.25;
  */
 const shrinkAfterChecks = 2;
 /**
- * The memory use below which the supervisor forces no garbage collection. A supervisor with few topics stays below this
- * threshold and has no memory worth releasing.
+ * The memory use below which the supervisor forces no full garbage collection. A supervisor with few topics stays below
+ * this threshold and has no memory worth releasing.
  */
 export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
 
 /**
- * Periodically checks whether the process is idle, and if so forces a garbage collection once memory use has grown. No
- * collection is forced while the process holds less than `floorBytes`.
+ * Periodically checks whether the process is idle. If it is, and its memory use has grown and is at least `floorBytes`,
+ * forces a full garbage collection.
  */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {
   let keptBytes = 0;

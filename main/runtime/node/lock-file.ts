@@ -59,14 +59,16 @@ export function acquireLockFile(path: string, replaced: Partial<LockOperations> 
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
-    // Lock the guard file first, because the lock file refers to it. The operating system's lock on the guard file
-    // proves that this process is alive (see lock-guard.ts). It is held until the lock file is removed.
+    // Lock the guard file (see lock-guard.ts) first, because the lock file refers to it. The operating system's lock on
+    // the guard file proves that this process is alive, and is held until the lock file is removed. On Linux there is
+    // no guard file.
     guard = operations.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
     // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
     // file. Remove the temporary file first. Writing to it would make the stale lock look live.
     remove(temporaryPath);
-    // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
+    // Write the content to a temporary file first. Where hard links are supported, the lock file then appears with its
+    // complete content.
     writeFileSync(temporaryPath, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
       if (linkIfFree(temporaryPath, path, operations)) return heldLock(path, content, guard);

@@ -39,7 +39,7 @@ function windows() {
   return { means: { guards, startedMs: () => null }, killHolder: () => held.clear() };
 }
 
-test('a lock becomes stale once its guard file is unlocked, even if its pid is still running', () => {
+test('a lock is stale once the OS lock on its guard file is released, even if a process with that pid is running', () => {
   const { means, killHolder } = windows();
   const killed = acquireLockFile(path, means);
   expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.pid}`);
@@ -53,14 +53,17 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])('a lock with %s and a running pid is stale only if it predates the last boot', (_, fields) => {
-  const { means } = windows();
-  writeFileSync(path, `${process.ppid} ${fields}\n`);
-  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
-  utimesSync(path, 1000, 1000);
-  acquireLockFile(path, means).release();
-  expect(readdirSync(directory)).toEqual([]);
-});
+])(
+  'without process start times, a lock file with %s and a running pid is stale only if older than the last boot',
+  (_, fields) => {
+    const { means } = windows();
+    writeFileSync(path, `${process.ppid} ${fields}\n`);
+    expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
+    utimesSync(path, 1000, 1000);
+    acquireLockFile(path, means).release();
+    expect(readdirSync(directory)).toEqual([]);
+  },
+);
 
 test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
   const lock = acquireLockFile(path, windows().means);
@@ -68,7 +71,7 @@ test('the pid and start time in a lock file stay readable by earlier Highwater v
   lock.release();
 });
 
-test('a leftover temporary hard link from a process with the same pid does not revive a stale lock', () => {
+test('takes over a stale lock that is still hard-linked to the temporary file of a dead process with the same pid', () => {
   writeFileSync(path, `${process.pid} @1\n`);
   linkSync(path, `${path}.${process.pid}`);
   acquireLockFile(path).release();

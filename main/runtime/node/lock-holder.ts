@@ -65,10 +65,7 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
   return new RegExp(` ${name}=([0-9a-f-]+)\\s`).exec(content)?.[1] ?? null;
 }
 
-/**
- * Whether the process that now has this pid started later than the process that wrote the lock file, which means that
- * the pid was reused.
- */
+/** Whether the pid appears to have been reused, judging by when the process that now has this pid started. */
 function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
   const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);

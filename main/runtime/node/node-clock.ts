@@ -15,7 +15,7 @@ const longFromMs = 50;
  */
 const originSamples = 5;
 
-/** The machine's monotonic time at which performance.now() was zero. */
+/** Estimates the machine's monotonic time at which performance.now() was zero. */
 function sampleOriginMs(): number {
   const [seconds, nanoseconds] = process.hrtime();
   return seconds * 1000 + nanoseconds / 1e6 - performance.now();

@@ -217,8 +217,8 @@ describe('lock', () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('the power-loss marker file', () => {
-  it('a marker file written during this boot is valid, but a copy of it is not', () => {
+describe.skipIf(process.platform === 'win32')('markPower and hasKeptPower', () => {
+  it('hasKeptPower is true for a file written during this boot, but false for a copy of that file', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);
@@ -228,7 +228,7 @@ describe.skipIf(process.platform === 'win32')('the power-loss marker file', () =
     expect(disk.hasKeptPower(join(directory, 'copy'))).toBe(false);
   });
 
-  it('a marker file is invalid if it is truncated or was written during another boot', () => {
+  it('hasKeptPower is false for a file that is truncated or was written during another boot', () => {
     const path = join(directory, 'mark');
     disk.markPower(path);
     const text = readFileSync(path, 'utf8');

@@ -108,8 +108,8 @@ function remove(path: string): void {
 }
 
 /**
- * Removes a directory tree asynchronously. On Windows, rejects with a 'busy' DiskError if a file stays in use, so that
- * the caller can try again later.
+ * Removes a file or a directory tree asynchronously. On Windows, rejects with a 'busy' DiskError if a file stays in
+ * use, so that the caller can try again later.
  */
 async function discard(path: string, isWindows: boolean): Promise<void> {
   try {

@@ -113,8 +113,8 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 }
 
 /**
- * Sends the request once. Resolves to null if the server had just closed a reused keep-alive connection, and the caller
- * then retries. The retries end once the pool has to open a new connection.
+ * Sends the request once. Resolves to null if a reused keep-alive connection was reset, which usually means that the
+ * server had just closed it. The caller then retries, until the pool has to open a new connection.
  */
 function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse | null> {
   const { url, method, timeoutMs, bytesMax, body, connections } = request;
@@ -181,8 +181,8 @@ const checkedLookup: LookupFunction = (host, options, callback) => {
 
 /**
  * Rejects if the host name resolves to a cloud metadata address. Requests through a proxy need this separate check,
- * because the proxy resolves the name itself. A failed lookup is ignored, because public names often do not resolve
- * behind a proxy.
+ * because the proxy resolves the name itself. A lookup that fails or is slow is ignored, because public names often do
+ * not resolve behind a proxy.
  */
 function rejectMetadataAlias(host: string): Promise<void> {
   return new Promise((resolveCheck, reject) => {

@@ -15,8 +15,9 @@ import { connectSocketPath, listenSocketPath, type PrivateSockets } from './priv
 import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
- * The size of the default read buffer. Larger frames are read directly into the receiver's buffer (`nextReadBuffer`). That
- * costs 0.25 to 0.5 CPU seconds per GB, compared with 0.6 for reading through the default buffer.
+ * The size of the default read buffer. A receiver can have a larger frame read directly into its own buffer
+ * (`nextReadBuffer`). That costs 0.25 to 0.5 CPU seconds per GB, compared with 0.6 for reading through the default
+ * buffer.
  */
 const readBytesMax = 64 * 1024;
 const backlogMax = 511;
@@ -61,12 +62,12 @@ function receiving(
 
 export type NodeNetworkOptions = {
   /**
-   * How accepted sockets are read. `stream` uses Node's stream API. It is slower than the default, `reused-buffer`, but
-   * does not rely on the socket's private `_handle` property.
+   * How accepted plaintext sockets are read. `stream` uses Node's stream API. It is slower than the default,
+   * `reused-buffer`, but does not rely on the socket's private `_handle` property.
    */
   readonly receive?: 'reused-buffer' | 'stream';
   readonly privateSockets?: PrivateSockets;
-  /** Called before each received chunk is delivered. */
+  /** Called before each chunk received on a plaintext connection is delivered. It is not called for TLS connections. */
   readonly onReceive?: () => void;
 };
 

@@ -1,5 +1,5 @@
-// Runs the user's programs. Each gets its own process group, so that signals also reach the children of a shell or
-// package manager. When a program exits, the processes that it leaves behind are killed.
+// Runs the user's programs. Except on Windows, each gets its own process group, so that signals also reach the children
+// of a shell or package manager. When a program exits, the processes that it leaves behind are killed.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';

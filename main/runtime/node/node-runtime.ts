@@ -14,8 +14,8 @@ const fatalExitCode = 70;
 
 export type NodeRuntimeOptions = {
   /**
-   * Called synchronously with the error just before the process exits, to log or report it. Defaults to writing to
-   * stderr.
+   * Called synchronously by `Runtime.fatal` just before the process exits, to log or report the error. Defaults to
+   * writing to stderr.
    */
   readonly onFatal?: (error: unknown) => void;
   /** Ports that other OS accounts must not be able to reach. */

@@ -105,7 +105,7 @@ describe('an outgoing TLS connection', () => {
     });
   });
 
-  it('rejects an expired server certificate, and one for another host unless host name checks are disabled', async () => {
+  it('rejects an expired server certificate, and rejects a host name mismatch unless checksHost is false', async () => {
     const { authority, expiredBroker } = await getTestCertificates();
     await expect(open(await echo({ identity: identityOf(expiredBroker) }))).rejects.toThrow(/it has expired/);
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });

@@ -30,7 +30,7 @@ export class NodeTlsContext implements TlsContext {
   readonly options: TlsOptions;
   /** The listener's own certificate, followed by any issuer certificates that were provided with it. */
   readonly #chain: readonly X509Certificate[];
-  /** The trusted certificates, or null to use the platform's trust store. */
+  /** The trusted certificates, or null to use Node's default authorities. */
   readonly #trusted: readonly X509Certificate[] | null;
 
   /** Builds the server context. Throws TlsError if a key, certificate or cipher is unusable. */
@@ -39,8 +39,8 @@ export class NodeTlsContext implements TlsContext {
     this.clientAuth = tls.clientAuth;
     this.options = {
       ...identityOptions(tls.identity),
-      // Without client authentication, pass an empty list of certificate authorities, which avoids loading the
-      // platform's list.
+      // Without client authentication, pass an empty list of certificate authorities, which avoids loading Node's
+      // default list.
       ...(tls.clientAuth === 'none' ? { ca: [] } : authorityOptions(tls.trusted)),
       // As in Java, any trusted certificate can anchor a chain, not only a self-signed one.
       allowPartialTrustChain: true,

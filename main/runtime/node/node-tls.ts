@@ -1,6 +1,6 @@
 // Accepts TLS connections. A connection is passed to the listener's callback before its handshake, so the listener's
-// connection limits also cover handshakes. Data is delivered once the handshake completes. A slow or failing handshake
-// does not affect other clients.
+// connection limits also cover handshakes. Data is delivered once the handshake completes. Handshakes run concurrently,
+// so a slow one does not block other clients.
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';

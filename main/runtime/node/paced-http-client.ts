@@ -37,8 +37,9 @@ export class PacedHttpClient {
   }
 
   /**
-   * Like `sendHttp`, but retries a throttled request. A `Retry-After` header delays every request to that server. After
-   * `attemptsMax` attempts, or if the total wait would exceed `throttleWaitMsMax`, the result is a 429 or 503 response.
+   * Like `sendHttp`, but rate-limited, and retries a throttled request. While one request backs off, the other requests
+   * to that server wait too. After `attemptsMax` attempts, or if the total wait would exceed `throttleWaitMsMax`, the
+   * result is a 429 or 503 response.
    */
   async send(request: Omit<HttpRequest, 'connections'>): Promise<HttpResponse> {
     const { origin } = request.url;
@@ -64,7 +65,10 @@ export class PacedHttpClient {
   }
 }
 
-/** Parses a `Retry-After` header, which holds either seconds or a date. Returns null if it is absent or malformed. */
+/**
+ * Converts a `Retry-After` header, which holds either seconds or a date, to a delay of at most `retryAfterMsMax`.
+ * Returns null if the header is absent or malformed.
+ */
 export function parseRetryAfterMs(header: string | null, wallMs: number): number | null {
   if (header === null) return null;
   const waitMs = /^\d+(?:\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - wallMs;

@@ -1,6 +1,6 @@
-// A power mark is a small file that shows whether the machine has kept running since the file was written. If it has,
-// even unsynced writes are intact: the OS keeps the completed writes of a killed process. They are lost only if the
-// machine goes down or the device is unplugged.
+// A power-loss marker is a small file that shows whether the machine has kept running since the file was written. If it
+// has, even unsynced writes are intact, because the OS keeps the completed writes of a killed process. Those writes are
+// lost only if the machine goes down or the device is unplugged.
 
 import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
@@ -17,8 +17,8 @@ export function writePowerLossMarker(path: string): void {
 }
 
 /**
- * Whether the mark was written during the current boot, and the device has stayed attached since. Always false on
- * Windows, and for network file systems on Linux.
+ * Whether the marker file was written during the current boot and, as far as the OS can tell, the device has stayed
+ * attached since. Always false on Windows, and for network file systems on Linux.
  */
 export function isPowerLossMarkerValid(path: string): boolean {
   let descriptor: number;
@@ -36,8 +36,9 @@ export function isPowerLossMarkerValid(path: string): boolean {
 }
 
 /**
- * Returns the contents of a valid power mark: the boot id, the device and the file's inode. The inode makes a copy of
- * the file invalid. Returns null if the boot id is unknown or, on Linux, the file system is not local.
+ * Returns the contents of a valid marker file, which identify the current boot, the device and the file's inode. The
+ * inode makes a copy of the file invalid. Returns null if a power loss cannot be detected on this system or file
+ * system.
  */
 function markContents(descriptor: number): string | null {
   const bootId = currentBootId();

@@ -1,4 +1,5 @@
-// Looks up other processes, through /proc on Linux and `ps` on macOS. Windows has no cheap equivalent.
+// Looks up other processes, through /proc on Linux and `ps` on macOS. On Windows, only a process's existence and start
+// time are available.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

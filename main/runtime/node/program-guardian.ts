@@ -1,8 +1,8 @@
 // Kills the processes that a user's program leaves behind. Most are in the program's process group. Processes that left
-// the group, such as daemons, are recognized by a marker environment variable that they inherited.
+// the group, such as daemons, are recognized by an environment variable that they inherited, called the marker.
 //
-// If Highwater itself is killed, a small guardian process kills the program's processes instead. The guardian notices
-// Highwater's death when its standard input closes.
+// If Highwater itself is killed, a small watchdog process, called the guardian, kills the program's processes instead.
+// The guardian detects that Highwater has died when its own standard input closes.
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -10,8 +10,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 
 /**
- * The guardian's shell script for POSIX systems. Each line on its standard input lists the process groups of all
- * running programs. `$1` is the name of the marker variable.
+ * The shell script of the watchdog process on POSIX systems. Each line on its standard input lists the process groups
+ * of all running programs. `$1` is the name of the environment variable that the programs inherit.
  */
 const posixGuardian = `
 trap '' HUP INT TERM
@@ -23,8 +23,8 @@ else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=")
 for pid in $marked; do kill -s KILL "$pid"; done`;
 
 /**
- * The guardian's PowerShell script. Windows has no process groups, so the script finds descendants by their parent pid,
- * which remains set after the parent has exited.
+ * The PowerShell script of the watchdog process. Windows has no process groups, so the script finds descendants by
+ * their parent pid, which remains set after the parent has exited.
  *
  * The input line `PID START` registers a program. `PID START END` reports that the program has exited, and kills its
  * descendants. The start and end times guard against reused pids.
@@ -58,21 +58,21 @@ export type ProgramProcessTree = {
   /** Registers the program's first process. */
   adopt(pid: number): void;
   /**
-   * Signals every process that inherited this run's marker environment variable, regardless of its process group. Does
-   * nothing on Windows.
+   * Signals the processes that inherited the variable in `env`, regardless of their process group. Does nothing on
+   * Windows.
    */
   signalMarked(name: NodeJS.Signals): void;
   /**
-   * Unregisters the program from the guardian. On Windows, this also kills its remaining descendants. Call it after the
-   * program has exited or has failed to start.
+   * Stops tracking the program. On Windows, this also kills its remaining descendants. Call it after the program has
+   * exited or has failed to start.
    */
   release(): void;
 };
 
 export class ProgramGuardian {
   /**
-   * The name of the marker environment variable. The name itself is random, so that a Highwater probe that runs inside
-   * another probe adds a second marker instead of overwriting the first.
+   * The name of the environment variable that identifies a program's processes. The name is random, so that when one
+   * Highwater process runs inside another, it adds a second variable instead of overwriting the first.
    */
   readonly #variable = `HIGHWATER_RUN_${randomBytes(8).toString('hex').toUpperCase()}`;
   readonly #running = new Set<number>();
@@ -80,8 +80,8 @@ export class ProgramGuardian {
   #count = 0;
 
   /**
-   * Prepares the tracking of one program's processes, and starts the guardian if it is not running. Call it immediately
-   * before spawning the program.
+   * Prepares the tracking of one program's processes, and starts the watchdog process if it is not running. Call it
+   * immediately before spawning the program.
    */
   createFamily(): ProgramProcessTree {
     this.#process ??= this.#spawn();
@@ -114,16 +114,16 @@ export class ProgramGuardian {
 
   #spawn(): ChildProcess {
     // On Windows, Node kills its direct children when it dies, but not its grandchildren. Start PowerShell through
-    // cmd.exe, so that the guardian is a grandchild and survives. Detaching PowerShell would not work, because it needs
-    // a console.
+    // cmd.exe, so that the watchdog process is a grandchild and survives. Detaching PowerShell would not work, because
+    // it needs a console.
     const script = Buffer.from(windowsGuardian, 'utf16le').toString('base64');
     const [file, args] = isWindows
       ? ['cmd.exe', ['/d', '/c', 'powershell.exe', '-NoProfile', '-NonInteractive', '-EncodedCommand', script]]
       : ['/bin/sh', ['-c', posixGuardian, 'highwater-guardian', this.#variable]];
     const child = spawn(file, args, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows, windowsHide: true });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
-    // Ignore write errors, which occur only if the guardian has exited. This process can still stop the programs
-    // without the guardian.
+    // Ignore write errors, which mean that the watchdog process has exited. This process can still stop the programs
+    // itself.
     child.stdin.on('error', () => undefined);
     child.unref();
     if (child.stdin instanceof Socket) child.stdin.unref();

@@ -22,7 +22,7 @@ test.each([
   ['https://192.0.2.7', '192.0.2.0/24', true],
   ['https://198.51.100.7', '192.0.2.0/24,7,192.0.2.0/99', false],
   ['https://[2001:db8::1]', '2001:db8::1', true],
-])('whether %s bypasses the proxy with NO_PROXY=%s is %s', (url, NO_PROXY, isDirect) => {
+])('for %s with NO_PROXY=%s, connects directly: %s', (url, NO_PROXY, isDirect) => {
   expect(proxyOf(url, { HTTPS_PROXY: 'proxy.example:3128', NO_PROXY }) === null).toBe(isDirect);
 });
 

@@ -1,5 +1,5 @@
 // Chooses the proxy for an HTTP request from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. As in curl, the lower-case
-// variables take precedence. As in Go and Chromium, loopback addresses are reached directly.
+// variables take precedence. As in Go and Chromium, loopback addresses are reached directly by default.
 
 import { BlockList, isIP } from 'node:net';
 import { NetworkError } from '../runtime.ts';

@@ -40,7 +40,7 @@ test.each([
 );
 
 test.each([{ host: '0.0.0.0' }, ...(hasIpv6 ? [{ host: '::' }, { host: '::', ipv6Only: true }, { host: '::1' }] : [])])(
-  'listening on 127.0.0.1 fails until another listener with the options %j releases the port',
+  'listening on 127.0.0.1 fails while a listener with the options %j holds the port',
   async (options) => {
     const port = await occupy(options);
     const listen = () => nodeNetwork().listen({ host: '127.0.0.1', port }, (connection) => connection.destroy());

@@ -48,8 +48,8 @@ function isAddressBound(address: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = new Socket();
     let isBound = false;
-    // Only EADDRINUSE from `bind` means that another program holds the address. Any other error, such as missing IPv6
-    // support, means that none does.
+    // Only EADDRINUSE from `bind` means that another program holds the address. After any other error, such as missing
+    // IPv6 support, the address is treated as free.
     socket.on('error', (error) => {
       isBound = 'syscall' in error && error.syscall === 'bind' && systemErrorCode(error) === 'EADDRINUSE';
     });

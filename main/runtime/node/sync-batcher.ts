@@ -24,11 +24,12 @@ export type FileSystemSyncOperations = {
   deviceOf(descriptor: number): number;
 };
 
-/** The maximum number of concurrent individual file syncs, which equals the size of Node's thread pool. */
+/** How many queued file syncs run concurrently. It equals the default size of Node's thread pool. */
 const concurrentSyncsMax = 4;
 /**
- * When at least this many file syncs are queued, the whole file system is synced instead. That is not worthwhile for
- * fewer files, because spawning the `sync` program blocks this process for a few milliseconds.
+ * When at least this many file syncs are queued, the whole file system is synced instead, unless that has failed
+ * before. It is not worthwhile for fewer files, because spawning the `sync` program blocks this process for a few
+ * milliseconds.
  */
 const fileSystemSyncThreshold = 200;
 
@@ -121,8 +122,8 @@ function reportsSyncFailures(): boolean {
 export const systemSyncBatcher = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
-    // Fall back to individual file syncs unless this is Linux 5.8 or later and the file is on a local device. A missing
-    // `sync` program has the same effect.
+    // Fall back to individual file syncs unless the kernel and the file system type are known to report write failures.
+    // A missing `sync` program also causes the fallback.
     if (!reportsSyncFailures() || !isDeviceBacked(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {

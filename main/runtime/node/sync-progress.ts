@@ -1,5 +1,5 @@
-// Notifies a listener whenever this process completes a file or directory sync, so that a slow disk can be
-// distinguished from a hung one.
+// Reports that this process is still completing file and directory syncs, so that a slow disk can be distinguished from
+// a hung one.
 
 let listener: (() => void) | null = null;
 

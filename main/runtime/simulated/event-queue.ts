@@ -22,8 +22,8 @@ function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
 }
 
 /**
- * The heap is compacted only once at least this many events are cancelled. Until then, cancelled events stay in the
- * heap and are skipped when popped.
+ * The heap is compacted once at least this many events, and at least half of all events, are cancelled. Until then,
+ * cancelled events stay in the heap and are skipped when popped.
  */
 const cancelledCountMin = 1024;
 

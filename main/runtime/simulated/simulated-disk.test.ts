@@ -99,7 +99,7 @@ describe('SimulatedDisk on power loss', () => {
     expect(disk().exists('/d')).toBe(false);
   });
 
-  it('keeps the complete content of writeFileAtomic, even in a torn power loss', () => {
+  it('keeps the complete content of writeFileAtomic, even in a power loss with torn writes', () => {
     for (let seed = 0; seed < 20; seed++) {
       const { world, disk } = newDisk(seed);
       disk().makeDirectory('/d');
@@ -128,7 +128,7 @@ describe('SimulatedDisk on power loss', () => {
     }
   });
 
-  it('a torn power loss keeps all synced bytes and an arbitrary subset of the unsynced ones', () => {
+  it('a power loss with torn writes keeps all synced bytes and an arbitrary subset of the unsynced ones', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {
       const { world, disk } = newDisk(seed);
@@ -203,7 +203,7 @@ describe('SimulatedDisk faults', () => {
   });
 });
 
-test('a case-insensitive disk preserves a name’s original case until it is renamed', () => {
+test('a case-insensitive disk preserves the case of a file name until the file is renamed', () => {
   const { world, disk } = newDisk();
   world.disk(1).ignoresCase = true;
   disk().makeDirectory('/data/Orders');

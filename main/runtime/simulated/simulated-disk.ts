@@ -34,7 +34,7 @@ export class SimulatedDisk {
   readonly root = new SimulatedDirectory();
   /** Paths of lock files held by the running process. */
   readonly locks = new Set<string>();
-  /** The paths of the power-loss marker files (see `Disk.markPower`) that are still valid. */
+  /** The paths passed to `Disk.markPower` since the last power loss or disk replacement. */
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
   usedBytes = 0;
@@ -125,8 +125,8 @@ export class SimulatedDisk {
   }
 
   #loseIn(directory: SimulatedDirectory, torn: Random | null): void {
-    // In a torn power loss, all unsynced changes to one directory's entries survive or are lost together, so a rename
-    // within that directory stays atomic.
+    // With `torn`, all unsynced changes to one directory's entries survive or are lost together, so a rename within
+    // that directory stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;

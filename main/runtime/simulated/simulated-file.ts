@@ -3,7 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** In a torn power loss, one in this many surviving unsynced pages gets flipped bits. */
+/** In a power loss with torn writes, on average one in this many surviving unsynced pages gets flipped bits. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -65,7 +65,7 @@ export class SimulatedFile {
   #syncedSize = 0;
   /**
    * A copy of the contents that would survive a power loss: the bytes in `filled`, padded with zeros to `size`. The
-   * copy is made at the first overwrite or truncation, and dropped at the next sync.
+   * copy is made at the first overwrite or truncation after a sync. Null while there has been none.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /**

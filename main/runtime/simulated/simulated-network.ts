@@ -37,8 +37,8 @@ export class SimulatedNetwork implements SegmentTransport {
   #nextPort = ephemeralPortFirst;
   defaultDelay: LinkDelay;
   /**
-   * Called with the bytes of every write as they are sent, so that a test can inject a fault while a specific message
-   * is in flight.
+   * Called when written bytes are sent, so that a test can inject a fault while a specific message is in flight. For
+   * bytes that a cut link held back, it is called again when the link heals.
    */
   onData: ((from: number, to: number, bytes: Buffer) => void) | null = null;
 

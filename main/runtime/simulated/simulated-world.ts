@@ -123,8 +123,8 @@ export class SimulatedWorld {
   }
 
   /**
-   * Simulates a power loss. It is like `kill`, except that unsynced data is lost and peers are not notified. With
-   * `torn`, individual unsynced pages may survive.
+   * Simulates a power loss. It is like `kill`, except that unsynced data is lost and peers notice only when the node
+   * restarts. With `torn`, a random part of the unsynced changes survives.
    */
   crash(nodeId: number, options: { readonly torn?: boolean } = {}): void {
     const state = this.#nodes.get(nodeId);

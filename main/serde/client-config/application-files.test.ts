@@ -132,7 +132,7 @@ services:
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
-test('reads the address from KAFKA_ADVERTISED_HOST_NAME, and from a line with further settings', () => {
+test('reads the bootstrap address from KAFKA_ADVERTISED_HOST_NAME, or from a line that also has other settings', () => {
   const compose = 'services:\n  kafka:\n    environment:\n      - KAFKA_ADVERTISED_HOST_NAME=a.example';
   expect(readClientConfig(compose)?.bootstrap).toBe('a.example:9092');
   expect(readClientConfig('bootstrap.servers=a.example:1, b.example:1, acks=all')?.bootstrap).toBe(
@@ -261,7 +261,7 @@ test('warns about credentials if the protocol is not SASL', () => {
   expect(readClientConfig(login)?.unsupported).toEqual([]);
 });
 
-test('warns if the bootstrap address is set twice, unless a profile overrides it', () => {
+test('warns if the bootstrap address is set twice, but not if the second value comes from a profile', () => {
   expect(readClientConfig('KAFKA_BROKERS=prod.example:1\nKAFKA_BROKERS=test.example:1')).toMatchObject({
     bootstrap: 'test.example:1',
     unsupported: [expect.stringMatching(/^several values for KAFKA_BROKERS: /)],

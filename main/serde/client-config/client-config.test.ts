@@ -224,7 +224,7 @@ test('keeps TLS on when the protocol has a trailing comment or is unknown', () =
   });
 });
 
-test('joins a line that ends in one backslash with the next, unless it is a comment', () => {
+test('treats one trailing backslash as a line continuation, except in a comment', () => {
   const text = [
     '# the store is in C:\\stores\\',
     'sasl.username=ann',

@@ -1,5 +1,5 @@
-// Extracts connection settings from a Kafka client's or an application's configuration, including the snippets that AWS,
-// Azure, Confluent and Aiven provide. Every setting that is not used is reported. Pure.
+// Extracts connection settings from a Kafka client's or an application's configuration, including the snippets that
+// AWS, Azure, Confluent and Aiven provide. The result also lists unused and unsupported settings. Pure.
 
 import type { ConfigProfile } from './config-entry.ts';
 import { readLoginModule, type LoginModule } from './login-module.ts';
@@ -9,9 +9,7 @@ import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
 import { selectConnectionSettings, type SelectedSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
-  /**
-   * The bootstrap servers. Like the other nullable fields, it is null if the configuration does not provide a value.
-   */
+  /** The bootstrap servers as a comma-separated list, or null if they are missing or only a placeholder. */
   readonly bootstrap: string | null;
   readonly protocol: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL' | null;
   readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER' | 'AWS_MSK_IAM' | null;
@@ -26,7 +24,7 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly awsProfile: string | null;
   readonly region: string | null;
   readonly registry: RegistryConfig | null;
-  /** Connection settings that are not supported, each with a note on what happens instead. */
+  /** Warnings for the user, for example about an unsupported setting or a setting with several values. */
   readonly unsupported: readonly string[];
   /** Names of settings whose value is a placeholder that the user still has to fill in. */
   readonly placeholders: readonly string[];
@@ -34,7 +32,7 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly defaults: readonly string[];
   /** Names of the remaining settings that were not used, as they are written in the file. */
   readonly unused: readonly string[];
-  /** The profile that was read, or null if the file has none. */
+  /** The profile that was read, or null if the file has only one connection and it belongs to no profile. */
   readonly profile: string | null;
   readonly profiles: readonly ConfigProfile[];
 };
@@ -115,7 +113,7 @@ function findName<Name extends string>(names: readonly Name[], given: string | n
 class ConfigReader {
   readonly #selected: SelectedSettings;
   readonly #module: LoginModule | null;
-  /** The settings and JAAS options that were read. All others are reported as unused. */
+  /** The names of the settings that were read. `#usage` derives the unused settings from them. */
   readonly #usedNames = new Set<string>();
   readonly #usedOptions = new Set<string>();
   readonly #unsupported: string[] = [];
@@ -318,7 +316,7 @@ class ConfigReader {
   }
 
   /**
-   * Warns about settings that appear more than once with different values. A file may list several environments in
+   * Warns about used settings that appear more than once with different values. A file may list several environments in
    * sequence. Without the warning, one environment's login could silently be combined with another's address.
    */
   #noteRepeated(): void {

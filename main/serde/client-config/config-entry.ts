@@ -6,10 +6,7 @@ export type ConfigEntry = {
   readonly value: string;
   /** True if the value must not be searched for placeholders, for example because it is in a shell's single quotes. */
   readonly isLiteral?: boolean;
-  /**
-   * True if this entry overrides an earlier entry with the same name and a different value, in the same document and
-   * profile.
-   */
+  /** True if the same document has already set this name, and this entry's value differs from the first value. */
   readonly isRepeated?: boolean;
 };
 
@@ -20,12 +17,12 @@ export type ConfigEntry = {
 export type ConfigDocument = readonly ConfigEntry[];
 
 /**
- * Thrown if a configuration file has a syntax error, or if it describes several connections and none of them was
- * chosen.
+ * Thrown if a configuration file cannot be parsed, or if one of its profiles must be chosen and the choice is missing
+ * or unknown.
  */
 export class ClientConfigError extends Error {
   override readonly name = 'ClientConfigError';
-  /** The profiles to choose from. Empty for a syntax error. */
+  /** The profiles to choose from. Empty if the file could not be parsed. */
   readonly profiles: readonly ConfigProfile[];
 
   constructor(message: string, profiles: readonly ConfigProfile[] = []) {

@@ -1,7 +1,7 @@
 // Groups a profile's entries into connections. A file can configure several clusters under different keys, services or
-// sections. Each setting is assigned to the bootstrap address whose path shares the longest prefix with its own. This
-// keeps one cluster's password from being sent to another, and a web server's key store from being mistaken for
-// Kafka's. Pure.
+// sections. A setting is assigned to the bootstrap address whose path shares the longest prefix with its own, unless
+// its path names some other component. This keeps one cluster's password from being sent to another, and a web server's
+// key store from being mistaken for Kafka's. Pure.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
@@ -20,8 +20,8 @@ export type ConfiguredConnection = {
 };
 
 /**
- * The client roles that can have their own settings, in order of precedence. A setting without a role takes precedence
- * over all of them.
+ * The client roles that can have their own settings. If two settings are equally close to the address, the one without
+ * a role wins, and then the one whose role comes first in this list.
  */
 const roles = ['admin', 'consumer', 'producer', 'streams'];
 
@@ -65,8 +65,8 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // Ignore a setting from the environment of a different container than the address. The check for generic words would
-  // miss a container named "kafka" or "producer".
+  // Ignore a setting if it is in one container's environment and the address is in another's. `isGenericPathWord` alone
+  // would miss this case for a container named "kafka" or "producer".
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
@@ -96,8 +96,8 @@ function withoutDuplicates(connections: readonly ConfiguredConnection[]): readon
 }
 
 /**
- * Returns a connection for each advertised listener of the brokers in the file. In a Compose file, the address that is
- * reachable from the host often appears only there.
+ * Returns a connection for each advertised listener in the file, except CONTROLLER. In a Compose file, the address that
+ * is reachable from the host often appears only there.
  */
 function advertisedListeners(
   entries: readonly ConfigEntry[],

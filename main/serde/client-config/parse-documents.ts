@@ -15,7 +15,7 @@ const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
 /**
  * Detects the format of a configuration and parses it into flat lists of entries. Throws ClientConfigError for
- * malformed YAML or JSON.
+ * malformed nested YAML or JSON. Other text that fails to parse is read line by line.
  */
 export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
   const text = normalizeText(given);
@@ -25,8 +25,8 @@ export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
     /^(?:---|(?:- +)?["']?[\w.%/[\]-]+["']?[ \t]*:(?:\s|$))/.test(content) && !/^[\w.-]+ *=/m.test(content);
   if (!isYaml) return parseLineBasedConfig(text);
   const isNested = /:[ \t]*(?:#.*)?\n\s*[ \t-]\S/.test(content);
-  // Unnested `name: value` lines are not necessarily YAML. A trailing backslash indicates a properties file, and a
-  // trailing quote and comma a dictionary in source code.
+  // Unnested `name: value` lines are not necessarily YAML. A trailing backslash indicates a properties file. A trailing
+  // quote and comma indicate a dictionary in source code.
   if (!isNested && /\\$|["'],$/m.test(content)) return parseLineBasedConfig(text);
   try {
     return parseYaml(text).flatMap(flattenDocument);

@@ -96,7 +96,10 @@ function variableValue(text: string): Omit<ConfigEntry, 'path'> {
   return { value: bare };
 }
 
-/** Strips the quotes, commas and brackets of source code and resolves backslash escapes. */
+/**
+ * Strips the quotes, commas and brackets of source code. Resolves backslash escapes, except in a librdkafka file or a
+ * Windows path.
+ */
 function propertyValue(text: string, isLibrdkafka: boolean): string {
   const value = text.trim();
   const quoted = /^(?<quote>["'`])(?<inside>(?:\\.|(?!\k<quote>)[^\\])*)\k<quote>[\s,;)}\]]*(?:(?:#|\/\/).*)?$/.exec(

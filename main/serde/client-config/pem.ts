@@ -31,7 +31,10 @@ function pemBlock(label: string, base64: string): string {
 
 const framed = (label: string, body: string): string => `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
 
-/** Infers the PEM label of a DER file from its first elements. Returns null if it is not a certificate or key. */
+/**
+ * Infers the PEM label of a DER file from its first elements. Returns null if they match no known certificate or key
+ * format.
+ */
 function derLabel(bytes: Uint8Array): string | null {
   const inner = contentOf(bytes, 0);
   if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;

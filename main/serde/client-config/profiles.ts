@@ -2,7 +2,7 @@
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 
-/** The name of the profile that has only the common entries, as in Spring. */
+/** The name of the profile that applies when no other is selected, as in Spring. */
 export const defaultProfile = 'default';
 const springMarker = /^spring\.(?:profiles|config\.activate\.on-?profile)$/i;
 

@@ -3,7 +3,10 @@
 
 import { normalizePemText } from './pem.ts';
 
-/** Returns the value of the first setting in `names` that has a value. */
+/**
+ * Returns the value of the first setting in `names` that has one. Returns null if none has, or if that value is a
+ * placeholder.
+ */
 export type SettingLookup = (...names: readonly string[]) => string | null;
 
 /** A PEM, PKCS #12 or JKS file. `keyPath` is set when the private key is in a separate file. */

@@ -26,8 +26,8 @@ type BrokerLogin = {
 };
 
 /**
- * Reads the schema registry settings, or returns null if no registry URL is set. Calls `unsupported` for each setting
- * that is not supported.
+ * Reads the schema registry settings, or returns null if no registry URL is set. Calls `unsupported` with a warning if
+ * the credentials source is CUSTOM.
  */
 export function readRegistryConfig(
   value: SettingLookup,

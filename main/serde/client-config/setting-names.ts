@@ -118,7 +118,7 @@ const genericPathWords: ReadonlySet<string> = new Set(
 export const isGenericPathWord = (word: string): boolean => genericPathWords.has(word);
 
 export type RecognizedSetting = {
-  /** The setting's name in Kafka's or librdkafka's documentation. */
+  /** The setting's standard name, usually as in Kafka's or librdkafka's documentation. */
   readonly name: string;
   /** The words of the path before the name. */
   readonly scope: readonly string[];
@@ -154,8 +154,8 @@ export function recognizeSetting(path: string, value: string): RecognizedSetting
 }
 
 /**
- * Whether a generically named setting has a plausible value. Rejects the 3 in `KAFKA_BROKERS=3`, for example, or a host
- * name without a port.
+ * Whether a generically named setting has a plausible value. For example, a bootstrap address needs a port, so
+ * `KAFKA_BROKERS=3` is rejected.
  */
 function fitsGeneralName(name: string, value: string): boolean {
   if (name === 'bootstrap.servers') return /:\d|\$\{/.test(value) && !/^https?:/.test(value);

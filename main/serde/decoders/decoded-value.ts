@@ -15,7 +15,7 @@ export type DecodedValue = {
 
 /**
  * Decodes bytes with `read`. If they do not match the schema or the schema is invalid, returns them as hex with the
- * error message.
+ * reason.
  */
 export function decodeOrFallBackToHex(
   bytes: Uint8Array,

@@ -1,5 +1,5 @@
-// Built-in decoders that turn bytes into readable text. A decoder that fails reports the reason instead of guessing.
-// Pure.
+// Built-in decoders that turn bytes into readable text, and encoders for the opposite direction. A decoder that fails
+// reports the reason. Pure.
 
 import {
   encodeBase64,

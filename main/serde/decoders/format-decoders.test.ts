@@ -13,7 +13,7 @@ const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
   findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
 const hexOfText = (text: string): string => encodeHex(Buffer.from(text));
 
-// Python's msgpack and cbor2 wrote these bytes.
+// Test vectors in the encodings of Python's msgpack and cbor2.
 test.each([
   ['MessagePack', '82a463697479a44f736c6fa16e05', '{"city":"Oslo","n":5}'],
   ['MessagePack', '82a16101a162ccc8', '{"a":1,"b":200}'],
@@ -48,7 +48,7 @@ test.each([
   ['cbor', 'a201616161316162', '{"1":"a","1 (2)":"b"}'],
   ['msgpack', '83a16101a16102a5612028322903', '{"a":1,"a (3)":2,"a (2)":3}'],
   ['msgpack', '8181a1610102', '{"{\\"a\\":1}":2}'],
-])('%s keeps every entry of a map whose keys have the same text (%#)', (id, hex, text) => {
+])('%s keeps both map entries if their keys print as the same text (%#)', (id, hex, text) => {
   expect(decoded(hex, id).text).toBe(text);
 });
 

@@ -46,8 +46,8 @@ export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeRes
 }
 
 /**
- * Decodes a payload in AWS Glue's framing. Only JSON payloads are readable, because Highwater cannot fetch schemas from
- * Glue.
+ * Decodes a payload in AWS Glue's framing without a schema, which works only for JSON. Highwater cannot fetch schemas
+ * from Glue.
  */
 export function decodeGlue(bytes: Uint8Array): DecodeResult {
   try {
@@ -62,9 +62,9 @@ export function decodeGlue(bytes: Uint8Array): DecodeResult {
 }
 
 /**
- * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only two shapes are accepted: a map
- * with readable keys, and a list that takes more than 4 bytes. A list of exactly 8 bytes is rejected, because it is
- * more likely a long.
+ * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only two kinds of value are accepted:
+ * a map with readable keys, and a list that takes more than 4 bytes. A list of exactly 8 bytes is rejected, because it
+ * is more likely a long.
  */
 function guessStructure(bytes: Uint8Array): DecodeResult | null {
   const [first = 0] = bytes;

@@ -101,7 +101,7 @@ test.each([
   expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
 });
 
-test('reports no guess for 8 bytes that match the topic’s schema, and decodes framed JSON whose schema is missing', () => {
+test('does not flag 8 bytes as a guess if they match the topic’s schema, and decodes framed JSON without its schema', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -41,10 +41,9 @@ const compiledMax = 200;
  * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are returned as hex
  * with the reason.
  *
- * An 8-byte integer of 2^24 or more can look like Confluent's framing with three bytes of payload. Such bytes are read
- * as an integer, and marked as a guess, in two cases:
- * - the cluster has no registry;
- * - the bytes are a key, and the apparent schema id does not identify a matching key schema.
+ * An 8-byte integer can look like Confluent's framing with three bytes of payload. Such bytes are read as an integer,
+ * and marked as a guess, if the cluster has no registry. The same applies to a key whose apparent schema is unknown or
+ * appears to be meant for other data.
  */
 export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
   const { part, bytes, header } = framed;
@@ -72,7 +71,7 @@ export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaL
   return windowed ?? asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
 }
 
-/** Whether a key only resembles Confluent's framing, and is really an 8-byte integer. */
+/** Whether a key that resembles Confluent's framing is more likely an 8-byte integer. */
 export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
   const { part, bytes, header } = framed;
   if (part !== 'key' || bytes.length !== longBytes || header !== null) return false;

@@ -99,7 +99,7 @@ test('accepts a pasted JSON Schema that is followed by its references or wrapped
   expect(() => written({ kind: 'JSON', text: response }, '1')).toThrow('"string" is needed');
 });
 
-test('a chain of 10,000 nested types is decoded in Protobuf, and in Avro is decoded or reported as too long', () => {
+test('handles a chain of 10,000 nested Protobuf or Avro types without an uncaught stack overflow', () => {
   expect(decoded('protobuf', buildChainedTypesSchema('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
   const { text, problem } = decoded('avro', buildChainedTypesSchema('AVRO', 10_000), '0000');
   expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);

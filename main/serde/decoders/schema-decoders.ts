@@ -1,6 +1,6 @@
-// Looks up a decoder by the id used in the page URL: a built-in decoder or a saved schema. Handles Confluent's framing
-// (a zero byte, the schema id and, for Protobuf, the message indexes), which most Avro and Protobuf producers write.
-// Pure.
+// Looks up a decoder by its id: a built-in decoder or a saved schema. The schema decoders handle AWS Glue's framing and
+// Confluent's (a zero byte, the schema id and, for Protobuf, the message indexes), which most Avro and Protobuf
+// producers write. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
 import {
@@ -24,7 +24,7 @@ import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeGlue, formatDecoders } from './format-decoders.ts';
 import { glueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 
-/** A schema that the user pasted or loaded in order to decode and encode messages. */
+/** A schema for decoding and encoding messages, usually one that the user pasted or loaded. */
 export type SavedSchema = {
   readonly name: string;
   readonly kind: 'avro' | 'protobuf' | 'json';
@@ -34,8 +34,8 @@ export type SavedSchema = {
    */
   readonly message: string | null;
   /**
-   * True for a schema from a registry. If `text` holds several .proto files, the first is then the main one. A framed
-   * Avro value that fails to decode is also not retried as unframed.
+   * True for a schema from a registry. The first .proto file in `text` is then the main file. Decoding is also
+   * stricter, because the framing is known to be real.
    */
   readonly isMainFirst?: boolean;
 };
@@ -75,7 +75,7 @@ export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[]
   return [...builtIn, ...schemas.map(decoderOfSchema)];
 }
 
-/** Returns the decoder with this id, or the automatic decoder if the id is unknown. */
+/** Returns the decoder with this id, or the `auto` decoder if the id is unknown. */
 export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decoder {
   return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
 }
@@ -94,7 +94,7 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
-/** Whether the decoder is auto, text, JSON, hex or Base64. These decoders also work on a truncated value. */
+/** Whether the decoder is auto, text, JSON, hex or Base64. */
 export function isPlainDecoder({ id }: Pick<Decoder, 'id'>): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }

@@ -25,11 +25,14 @@ export type NumberLimits = { readonly isWhole: boolean; readonly min: number; re
 
 type Range = readonly [min: number, max: number, digits: number];
 
-/** Generated times are based on the fixed year 2026. Using the clock would make runs irreproducible. */
+/** Generated times are relative to the start of 2026. Using the clock would make runs irreproducible. */
 const yearStartMs = 1_767_225_600_000;
 const yearMs = 365 * 86_400_000;
 
-/** Generates the field values of one message. All its fields describe the same person and place. */
+/**
+ * Generates the field values of one message. Related fields agree: the name and email address belong to one person, and
+ * the city and country to one place.
+ */
 export class FieldValueGenerator {
   readonly random: RandomSource;
   readonly #first: string;

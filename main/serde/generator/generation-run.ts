@@ -22,7 +22,7 @@ type GenerationHooks = {
   readonly nowMs: () => number;
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
-  /** Produces one batch of generated messages. Throws if the cluster rejects the batch. */
+  /** Produces one batch of generated messages. Rejects if the batch fails. */
   readonly ask: (batch: GenerationBatch) => Promise<void>;
   readonly onRefused: (batch: GenerationBatch, error: unknown) => void;
   readonly onPortion: (tookMs: number) => void;
@@ -35,8 +35,7 @@ const batchIntervalMs = 500;
  */
 const catchUpMsMax = 1000;
 /**
- * A run ends once all of its batches have been rejected for this long. Shorter outages are tolerated, since brokers may
- * be restarting.
+ * A run ends once no batch has succeeded for this long. Shorter outages are tolerated, since brokers may be restarting.
  */
 const refusedForMsMax = 60_000;
 export const batchSizeMax = 20_000;

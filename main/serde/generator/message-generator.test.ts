@@ -65,7 +65,7 @@ test.each<[KeySkew, number, number]>([
   ['even', 0, 0.05],
   ['some', 0.1, 0.25],
   ['one', 0.75, 0.85],
-])('with skew "%s", the most frequent key’s share of the messages is between %d and %d', (skew, least, most) => {
+])('with skew "%s", the most frequent key gets between %d and %d of the messages', (skew, least, most) => {
   const value = { kind: 'template', template: 'of {{key}}' } as const;
   const make = createMessageGenerator(
     { ...plan, value, key: { kind: 'template', template: 'k-{{uuid}}' }, skew },

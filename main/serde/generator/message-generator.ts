@@ -1,5 +1,5 @@
 // Generates messages from a plan that describes keys, values and the key distribution. Each message depends only on the
-// seed and its index, so that a run can be repeated or resumed. Pure.
+// plan and its index, so that a run can be repeated or resumed. Pure.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
@@ -23,7 +23,10 @@ export type KeyOrValuePlan =
 
 export type MessagePlan = {
   readonly value: KeyOrValuePlan;
-  /** `field` copies the key from that field of the value. `number` generates key-1, key-2 and so on. */
+  /**
+   * How to generate the key. The kind `field` copies it from a field of the value, `number` generates key-1, key-2 and
+   * so on, and `none` gives null keys.
+   */
   readonly key:
     KeyOrValuePlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
   readonly keyCount: number;
@@ -46,7 +49,7 @@ type MakePart = (
 
 /**
  * Returns a function that generates the message with a given index. `randomOf` must return the same random sequence for
- * the same arguments. Both this function and the returned one can throw InvalidSchema, and the returned one also
+ * the same arguments. Throws InvalidSchema if the plan is unusable. The returned function can throw InvalidSchema or
  * ValueProblem.
  */
 export function createMessageGenerator(

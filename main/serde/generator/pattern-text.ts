@@ -3,11 +3,11 @@
 
 import type { RandomSource } from './field-values.ts';
 
-/** The maximum number of repetitions for `*` and `+`. */
+/** The maximum number of repetitions for `*` and `+`. `{n,}` repeats at most this many times more than n. */
 const repeatsMax = 5;
 /**
- * Limits the total number of repetitions in one generated string, because nested counts like `(a{1000}){1000}`
- * multiply.
+ * Beyond this many repetitions in one generated string, quantifiers use their minimum count. Generation fails at twice
+ * this number. The limit is needed because nested counts like `(a{1000}){1000}` multiply.
  */
 const totalRepeatsMax = 100_000;
 
@@ -130,7 +130,7 @@ class PatternReader {
     return () => characters[this.#random.below(characters.length)] ?? '';
   }
 
-  /** Reads one literal or escape and returns the characters that it can match. */
+  /** Reads one literal or escape and returns characters that match it. */
   #character(): string {
     const token = this.#next();
     if (token !== '\\') return token;

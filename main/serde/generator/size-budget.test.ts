@@ -61,7 +61,7 @@ test.each([
   ['JSON', { type: 'array', minItems: 2_000_000_000, items: { const: 1 } }, '100,000 values'],
   ['JSON', { type: 'string', pattern: '^(a{100000}){100000}$' }, 'no valid value'],
   ['JSON', { $ref: '#' }, 'too long or endless'],
-] as const)('rejects a %s schema whose smallest valid value is too large (%#)', (kind, schema, cause) => {
+] as const)('rejects a %s schema whose smallest valid value is too large or infinite (%#)', (kind, schema, cause) => {
   expect(() => generated(kind, schema, 1)).toThrow(
     expect.objectContaining({ name: InvalidSchema.name, message: expect.stringContaining(cause) }),
   );

@@ -8,8 +8,8 @@ type Limits = {
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The maximum number of values beyond the first for each part of the schema, such as further array items. The first
-   * values do not count, so that a wide schema still gets all its fields.
+   * The maximum total number of repeated values, such as array items after the first. The first value generated for
+   * each schema node does not count, so that a wide schema still gets all its fields.
    */
   readonly repeatsMax: number;
 };
@@ -71,7 +71,7 @@ export class SizeBudget {
 
 /**
  * Calls `make` with a size budget, and retries with less optional nesting if the value is too large. With `isMinimal`,
- * only the strictest budget is tried. Throws InvalidSchema if even the required parts are too large.
+ * optional parts are left out from the start. Throws InvalidSchema if even the required parts are too large.
  */
 export function generateWithinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
   let excess = '';

@@ -30,7 +30,7 @@ const [withoutExamplesFrom, minimalFrom] = [20, 25];
 /**
  * Returns a function that generates valid values for a schema. `message` is the Protobuf message type, or null for the
  * first one. If the schema is a single primitive, `name` serves as its field name. Throws InvalidSchema if the schema
- * is invalid. The returned function throws it if it finds no valid value.
+ * is invalid. The returned function throws InvalidSchema if it cannot generate a valid value.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): ValueGenerator {
   const { kind, text } = schema;

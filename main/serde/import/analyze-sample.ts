@@ -26,16 +26,19 @@ export type ImportChoices = {
   readonly mapping?: Partial<ColumnMapping>;
 };
 
-/** `head` asks whether the first line is a header. `dates` asks whether the day or the month comes first. */
+/**
+ * A question for the user. `head` asks whether the first line is a header. `dates` asks whether the day or the month
+ * comes first.
+ */
 export type ImportQuestion = 'head' | 'dates';
 
 export type FileAnalysis = RowToRecordOptions & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
   readonly questions: readonly ImportQuestion[];
-  /** The first line, shown when asking whether it is a header. */
+  /** The start of the first non-blank line, shown when asking whether it is a header. */
   readonly firstLine: string;
-  /** An example of a date whose day and month are ambiguous. */
+  /** An example of a date whose day and month are ambiguous. Null if there is none or the order is known. */
   readonly unclearDate: string | null;
   /** False if the sample does not contain a complete row. */
   readonly hasRows: boolean;

@@ -105,8 +105,8 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
 }
 
 /**
- * Returns the names of the top-level fields of type `bytes`, optionally nullable and without a logical type. The key
- * and value in a topic backup are such fields.
+ * Returns the names of the top-level fields that hold plain bytes, including nullable ones. The key and value in a
+ * topic backup are such fields.
  */
 function bytesFieldsOf(type: AvroType): readonly string[] {
   const isBytes = (each: AvroType): boolean =>

@@ -289,7 +289,7 @@ test('uses a whole JSON object as the value if it does not look like a Kafka rec
   expect(await importedTextRecords(pastedSource(`${position}\n`))).toEqual([{ key: null, value: position }]);
 });
 
-test('detects Windows-1252 from a late character, and skips only the invalid row of a damaged UTF-8 file', async () => {
+test('detects Windows-1252 late in a file, and skips only the invalid row of a damaged UTF-8 file', async () => {
   const lines = Buffer.from('key,value\n' + `a,${'plain '.repeat(20)}\n`.repeat(10_000));
   const ansi = { fileName: 'a.csv', blob: new Blob([lines, Buffer.from('b,Z\u00fcrich\n', 'latin1')]) };
   const { view, records } = await scanToEnd(ansi);

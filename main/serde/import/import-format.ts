@@ -59,8 +59,8 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
     (separator) => lines.length > 0 && lines.every((line) => hasJsonAfterSeparator(line, separator)),
   );
   if (keyed !== undefined) return { kind: 'keyed', separator: keyed };
-  // A file with a JSON extension is JSON even if it does not parse. Its errors must be reported instead of being
-  // imported as plain lines or table cells.
+  // Treat a file that has a JSON extension and starts with a bracket as JSON, even if it does not parse. Its errors
+  // must be reported instead of being imported as plain lines or table cells.
   if (/\.(?:jsonl?|ndjson)$/i.test(fileName ?? '') && /^\s*[{[]/.test(beginning))
     return { kind: 'json', byLine: false };
   const separator = separatorOf(beginning, isTable);
@@ -175,7 +175,8 @@ function keyedRow(line: number, text: string, separator: string): ImportRow {
     rest = rest.slice(rest.indexOf('\t') + 1);
   }
   const at = rest.indexOf(separator);
-  // For a null key or value, the console consumer prints "null" and kcat prints nothing.
+  // The console consumer prints "null" for a null key or value. That is read as null only on a line with the console
+  // consumer's metadata. kcat prints nothing for a null key.
   const part = (one: string): string | null => (isStamped && one === 'null' ? null : one);
   cells.set('key', at <= 0 ? null : part(rest.slice(0, at)));
   cells.set('value', part(rest.slice(at + 1)));
@@ -210,8 +211,8 @@ const median = (counts: readonly number[]): number =>
   counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;
 
 /**
- * Finds the separator that splits nearly all lines into the same number of cells, or null if there is none. If the file
- * extension indicates a table (`isTable`), half of the lines are enough.
+ * Finds the separator that splits nearly all lines into the same number of cells, or null if there is none. Half of the
+ * lines are enough if the file extension (`isTable`) or the first line indicates a table.
  */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
@@ -240,8 +241,8 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line that contains numbers or dates may still be a header, as in a table with a column per year.
- * Consecutive integers suggest a header. So does a text, year or date above a column of a different kind.
+ * Whether a first line that contains numbers or dates may still be a header, as in a table with a column per year. It
+ * may be if it has consecutive integers, or if a text, year or date is above a column of another kind of value.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

@@ -21,12 +21,12 @@ export type PreviewRecord = {
   readonly problem: string | null;
 };
 
-/** Counters that advance while a file is read. */
+/** Statistics that are updated while a file is scanned. */
 export type ScanCounts = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
-  /** Whether at least one non-null key (`key`) or value (`value`) has no schema id. */
+  /** For keys and for values, whether at least one is non-null and has no schema id. */
   readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
   readonly readBytes: number;
@@ -71,8 +71,8 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // Beyond the preview rows, a key or value is encoded only to check it for a schema id. Once one without an id has
-      // been found, `unframed` is set for that part and its encoding is skipped.
+      // After the preview rows, keys and values are encoded only to check them for a schema id. Once a key without an
+      // id has been found, later keys are not encoded. The same goes for values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
@@ -118,7 +118,7 @@ function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, ind
   return { index, line, key: previewText(key), value: previewText(value), timestamp, problem };
 }
 
-/** Formats a key or value for the preview, truncated to fit a cell. */
+/** Formats a key or value for the preview, as text or else as hex, truncated to fit a cell. */
 export function previewText(bytes: Uint8Array | null): string | null {
   if (bytes === null) return null;
   const text = decodeIfReadableText(bytes);
@@ -148,13 +148,13 @@ export type ImportBatchOptions = {
   readonly begin: number;
   readonly limits: BatchLimits;
   /**
-   * The number of partitions over which keyless records are spread round-robin. Otherwise a whole batch would go to one
-   * partition.
+   * The number of partitions over which records without a key or partition are spread round-robin. Otherwise a whole
+   * batch would go to one partition.
    */
   readonly partitionCount: number;
 };
 
-/** Yields the valid records in file order. */
+/** Yields batches of the valid records in file order, starting at the row `begin`. */
 export async function* readBatches(
   source: ImportSource,
   view: InspectedFile,

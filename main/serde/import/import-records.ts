@@ -1,5 +1,5 @@
 // Maps file rows to Kafka records. The columns for key, value and other parts are guessed, and the user can override
-// them. Text is encoded without modification. Pure.
+// them. Pure.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
@@ -112,8 +112,8 @@ export type RowToRecordOptions = {
 const placeholder = new Uint8Array();
 
 /**
- * Converts a row to a record. If `skipped.key` or `skipped.value` is true, that part is replaced by a placeholder,
- * which avoids encoding it when records are only counted.
+ * Converts a row to a record. An invalid row gives a record with `problem` set. If `skipped.key` or `skipped.value` is
+ * true, that part is replaced by empty bytes, which avoids encoding it when records are only counted.
  */
 export function rowToRecord(
   row: ImportRow,
@@ -201,7 +201,8 @@ function partitionOf(text: string | null): number | null {
 }
 
 /**
- * Whether the row comes from a Kafka tool. Its numeric timestamps are then used unchanged, without guessing their unit.
+ * Whether the row appears to come from a Kafka tool. Its numeric timestamps are then used unchanged, without guessing
+ * their unit.
  */
 function hasKafkaTimestamps({ cells }: ImportRow, form: ImportFormat): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));

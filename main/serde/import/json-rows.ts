@@ -58,7 +58,7 @@ export class JsonRowReader implements RowReader {
         at = extent.end;
         continue;
       }
-      // Skip an invalid record by resuming at the next line that opens an object with the same indentation.
+      // Report the invalid record, and resume at the next line that opens an object with the same indentation.
       const next = this.#findNextObjectAtSameIndent(at);
       const text = this.#text.slice(at, next);
       rows.push({ line, text, cells: emptyCells, problem: 'a bracket or a quote that opens here never closes' });

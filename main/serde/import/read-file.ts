@@ -61,7 +61,7 @@ export type RowBatch = { readonly rows: readonly ImportRow[]; readonly readBytes
 
 /**
  * Streams the rows of a file in batches. Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile
- * if the file is corrupted.
+ * if the file is corrupted or exceeds a size limit.
  */
 export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowBatch> {
   return splitRows(decodeFile(blob, view.encoding), view, () => view.encoding === 'utf-8-damaged');

@@ -49,7 +49,10 @@ const binaryFormats: readonly BinaryFormat[] = [
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const binaryCheckSampleBytes = 8192;
-/** The maximum fraction of control characters in a text file. In compressed data, the fraction is about a tenth. */
+/**
+ * A file in an unknown format counts as binary if it contains a zero byte and more than this fraction of control
+ * characters. In compressed data, the fraction is about a tenth.
+ */
 const controlShareMax = 0.05;
 
 export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean {

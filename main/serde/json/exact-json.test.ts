@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { indentJson } from './exact-json.ts';
 
-test('indentJson output exceeds lengthMax whenever it is truncated', () => {
+test('indentJson returns more than lengthMax characters when it truncates, so that callers can detect truncation', () => {
   const items = Array.from({ length: 40 }, (_, index) => ({ index, inner: { deeper: [index] } }));
   for (const given of [JSON.stringify(items), JSON.stringify(items, null, 8)]) {
     const whole = indentJson(given);

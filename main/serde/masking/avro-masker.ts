@@ -1,5 +1,5 @@
-// Masks Avro binary data. It walks the bytes with the writer's schema and re-encodes only the masked scalars, so every
-// other field keeps its exact bytes, and unions keep their branch. Pure.
+// Masks Avro binary data. It walks the bytes with the writer's schema and replaces only the masked scalars, so other
+// fields keep their values and unions keep their branch. Pure.
 
 import { encodeUtf8, formatUuid } from '../../core/bytes.ts';
 import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
@@ -151,7 +151,7 @@ class AvroMasker {
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);
     // Mask the decimal, keeping its number of digits. If the result does not fit into the fixed size, mask the raw
-    // bytes instead. That happens only if the size is too small for the declared precision.
+    // bytes instead.
     const masked = this.#masks.integer(decodeTwosComplement(bytes));
     return encodeFixedTwosComplement(masked, type.size) ?? this.#masks.bytes(bytes);
   }

@@ -102,8 +102,8 @@ function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
 }
 
 /**
- * Compares field names. A path that lists fields to mask (`only`) ignores case, and a path that lists fields to keep
- * (`allExcept`) does not. Either way, a field with unexpected capitalization is masked.
+ * Compares field names. Case is ignored in the mode `only`, where paths list the fields to mask. Case matters in the
+ * mode `allExcept`, where paths list the fields to keep. Either way, a field with unexpected capitalization is masked.
  */
 function isSameName(first: string, second: string, mode: MaskRules['mode']): boolean {
   return mode === 'only' ? first.toLowerCase() === second.toLowerCase() : first === second;

@@ -14,7 +14,7 @@ import type { ValueMasks } from './value-masks.ts';
 export type JsonConstraints = {
   /** Returns the constraints of an object's member or an array's item. */
   child(name: string | number): JsonConstraints;
-  /** Masks a scalar so that it still satisfies these rules. The argument and the result are JSON text. */
+  /** Masks a scalar, if possible so that it still satisfies these rules. The argument and the result are JSON text. */
   mask(scalar: string): string;
 };
 
@@ -98,8 +98,9 @@ export function startsLikeJson(text: string): boolean {
 }
 
 /**
- * Masks a string field of a JSON, Avro or Protobuf record. If the string holds JSON, as an outbox payload does, the
- * masking paths also select fields inside it.
+ * Masks a string field of a JSON, Avro or Protobuf record. If the string holds a JSON object, as an outbox payload
+ * does, the masking paths also select fields inside it. Throws Unmaskable if a field to mask may be inside text that
+ * cannot be parsed.
  */
 export function maskString(masks: ValueMasks, text: string, field: MaskPathCursor): string {
   const mayBeJson = startsLikeJson(text);
@@ -110,10 +111,7 @@ export function maskString(masks: ValueMasks, text: string, field: MaskPathCurso
   return text;
 }
 
-/**
- * Masks a bytes field of an Avro or Protobuf record. If the bytes hold JSON, the masking paths also select fields
- * inside it.
- */
+/** Like `maskString`, but for a bytes field of an Avro or Protobuf record. */
 export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));

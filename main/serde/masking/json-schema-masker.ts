@@ -1,6 +1,5 @@
-// Masks JSON so that it stays valid for its JSON Schema. A scalar is masked as it would be without a schema, if the
-// schema accepts the result. Otherwise the masked value is derived from the schema's enum, range, pattern or format.
-// Pure.
+// Masks JSON so that it stays valid for its JSON Schema. A scalar is normally masked as it would be without a schema.
+// Where the schema restricts it, the masked value is derived from the schema's enum, range, pattern or format. Pure.
 
 import { dereference, validate, type Schema } from '@cfworker/json-schema';
 import { generateMatchingText } from '../generator/pattern-text.ts';
@@ -144,8 +143,8 @@ const formatPatterns: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the number at the fraction `share` (0 to 1) of the range that the schemas allow. For a non-integer type, a
- * range wider than 100 gives a whole number unless `isFine` is set.
+ * Returns the number at the fraction `share` (0 to 1) of the range that the schemas allow. `isFine` requests decimal
+ * places even in a wide range, where whole numbers are otherwise used.
  */
 function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
   const numbers = (...keywords: readonly string[]): number[] =>

@@ -18,7 +18,10 @@ export type Masking = { readonly rules: MaskRules; readonly secret: string };
 
 export const maskSecretLengthMin = 12;
 
-/** `one` is the wildcard `*`, which matches one name. `any` is `**`, which matches any number of names. */
+/**
+ * One segment of a masking path. The kind `one` is the wildcard `*`, which matches one name. The kind `any` is `**`,
+ * which matches any number of names.
+ */
 export type PathSegment = { readonly kind: 'name'; readonly name: string } | { readonly kind: 'one' | 'any' };
 
 export type MaskPath = {

@@ -57,7 +57,7 @@ function hasLuhnChecksum(text: string): boolean {
 export class PersonalFieldFinder {
   readonly #found = new Map<string, { readonly names: readonly string[]; readonly reason: string }>();
 
-  /** Returns the fields found so far that are not masked yet. */
+  /** Returns up to `suggestionsMax` of the fields found so far that are not masked yet. */
   suggestions(isMasked: (names: readonly string[]) => boolean): readonly FieldSuggestion[] {
     const open = [...this.#found].filter(([, { names }]) => !isMasked(names));
     return open.slice(0, suggestionsMax).map(([path, { reason }]) => ({ path, reason }));

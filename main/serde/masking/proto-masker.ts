@@ -60,8 +60,8 @@ export class ProtoMasker {
     for (const field of type.fields.values()) {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
-      // Protobuf omits a field without presence tracking when its value is 0. If such a field should be masked, add it
-      // with the value 0, so that 0 is masked like any other value.
+      // Protobuf omits a field without presence tracking when its value is 0. If such a numeric, enum or boolean field
+      // should be masked, add it with the value 0, so that 0 is masked like any other value.
       const wire = wireTypeOf(field.type);
       const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
       if (isOmitted && inner.masks && wire !== lengthDelimited) written.push(zeroField(field.number, wire));

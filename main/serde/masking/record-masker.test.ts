@@ -133,7 +133,7 @@ const customerProto = schemaOf(
 
 describe('masking generated values', () => {
   test.each([customerJsonSchema, customerAvro, customerProto])(
-    'every masked $kind field is valid and differs from the original',
+    'masking a $kind value keeps it valid and changes every field except nulls and constants',
     (schema) => {
       const [masker, generate] = [maskerOf(allExcept()), createValueGenerator(schema, null)];
       for (let seed = 1; seed <= 60; seed++) {

@@ -115,9 +115,9 @@ export class RecordMasker {
   }
 
   /**
-   * Masks a key, value or header that has no schema id. Binary data is rejected unless `allowsBinary` is set. It is set
-   * for keys and headers, which are often plain binary ids. A binary value usually has a structure, which masking would
-   * destroy.
+   * Masks a key, value or header that has no schema id. Binary data can be masked only as a whole, and only if
+   * `allowsBinary` is set. It is set for keys and headers, which are often plain binary ids. A binary value usually has
+   * a structure, which masking would destroy.
    */
   #maskUnframed(bytes: Uint8Array, cursor: MaskPathCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;

@@ -16,8 +16,8 @@ const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const timePattern =
   /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
 /**
- * Text up to this length is masked with a permutation, which cannot collide. Longer text gets pseudorandom characters,
- * because permuting it as one huge integer would be slow.
+ * Text longer than this gets pseudorandom characters, because permuting it as one huge integer would be slow. Shorter
+ * text is normally masked with a permutation, which avoids collisions.
  */
 const permutedLengthMax = 24;
 
@@ -87,9 +87,9 @@ const alphabetSizeMin = 10;
 const scriptAlphabets = new Map<string, string>();
 
 /**
- * Returns the letters that can replace a non-ASCII character: nearby Unicode letters of the same case, or Latin letters
- * if there are too few. Always using the 26 Latin letters would make many short Chinese names, for example, collide
- * after masking.
+ * Returns the letters that can replace a non-ASCII character. They are normally nearby Unicode letters of the same
+ * case, with the Latin letters as a fallback. Always using the 26 Latin letters would make many short Chinese names,
+ * for example, collide after masking.
  */
 function alphabetOf(character: string): string {
   const code = character.codePointAt(0) ?? 0;

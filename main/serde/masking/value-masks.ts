@@ -9,8 +9,8 @@ import { formatDecimal } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
 
 /**
- * The range boundaries of the common integer types. A masked value stays between the same two boundaries as the
- * original, so it fits every type that the original fits.
+ * The range boundaries of 32-bit and 64-bit integers and of JavaScript's safe integers. A masked value stays between
+ * the same two boundaries as the original, so it fits each of these types that the original fits.
  */
 const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n, 53n, 63n, 64n].map((n) => 2n ** n)];
 const secondNanoseconds = 1_000_000_000n;
@@ -44,7 +44,7 @@ export class ValueMasks {
     return masked;
   }
 
-  /** Masks a number in JSON's syntax. Keeps the sign, the number of digits and the exponent. */
+  /** Masks a number in JSON's syntax. Keeps the sign, the number of decimal places and the exponent. */
   number(text: string): string {
     const [, whole = '0', fraction = '', exponent = ''] = /^(-?\d+)(?:\.(\d+))?(.*)$/.exec(text) ?? [];
     return formatDecimal({ unscaled: this.integer(BigInt(whole + fraction)), scale: fraction.length }) + exponent;
@@ -71,7 +71,7 @@ export class ValueMasks {
 
   /**
    * Masks a date, a time of day or a timestamp. A date is in days since 1970, and the others are in units of
-   * `unitNanoseconds`. The fraction of a second is kept.
+   * `unitNanoseconds`. The fraction of a second is kept. A value that is out of range is masked as a plain integer.
    */
   time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
     if (kind === 'date') return this.day(count);
@@ -91,7 +91,7 @@ export class ValueMasks {
   }
 
   /**
-   * Masks an enum value by mapping it to another symbol. The order of `symbols` does not affect the mapping.
+   * Masks an enum value by mapping it to one of `symbols`. Their order does not affect the mapping.
    *
    * If there are only two symbols, swapping them would reveal the original, so both map to the alphabetically first
    * one. For the same reason, a masked boolean is always false.

@@ -39,8 +39,8 @@ export type WindowedKey = {
 const [plausibleFromMs, plausibleToMs] = [1_000_000_000_000n, 4_102_444_800_000n];
 
 /**
- * Splits a Kafka Streams windowed key into the original key and its window. Returns null if the key is too short or its
- * suffix holds no valid timestamps.
+ * Splits a Kafka Streams windowed key into the original key and its window. Returns null if the bytes are shorter than
+ * the window's suffix, or the suffix holds no valid timestamps.
  */
 export function splitWindowedKey(bytes: Uint8Array, kind: WindowKind): WindowedKey | null {
   const { suffixBytes, start, end } = layouts[kind];
