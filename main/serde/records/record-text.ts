@@ -58,7 +58,8 @@ export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
 };
 
 /**
- * A record's key and value as decoded text, such as JSON from Avro. An export writes this text next to the raw bytes.
+ * A record's key and value as decoded text, such as JSON from Avro. An export can write this text next to the raw
+ * bytes.
  */
 export type DecodedParts = { readonly key?: string | null; readonly value?: string | null };
 
@@ -140,8 +141,8 @@ export function isExportHeader(head: readonly string[]): boolean {
 }
 
 /**
- * Builds a record from one CSV line. `head` holds the column names and `cells` the line's unquoted cells. Throws
- * RecordTextError if a cell is invalid.
+ * Builds a record from one CSV line. `head` holds the column names, and `cells` holds the line's cells with CSV quoting
+ * removed. Throws RecordTextError if a cell is invalid.
  */
 export function parseCsvRecord(head: readonly string[], cells: readonly string[]): FileRecord {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
@@ -178,7 +179,7 @@ function canEmbedAsJson(text: string): boolean {
 }
 
 function oneLine(json: string): string {
-  // This does not change any JSON string, because a newline inside a string is always escaped.
+  // Replacing line breaks is safe: inside a JSON string they are always escaped, so no string is changed.
   return json.replace(/[\r\n]+/g, ' ');
 }
 

@@ -77,7 +77,8 @@ export class ByteReader {
   }
 
   /**
-   * Reads a zigzag varint. This is faster than `zigzag`, because it needs no bigint for a varint of up to seven bytes.
+   * Reads a zigzag varint, and returns a bigint only if the value is not a safe integer. This is faster than `zigzag`,
+   * because varints of up to seven bytes are decoded without bigint arithmetic.
    */
   long(what: string): number | bigint {
     const end = Math.min(this.#end, this.at + 7);

@@ -3,7 +3,10 @@
 /** A decimal number with the value unscaled / 10^scale. */
 export type Decimal = { readonly unscaled: bigint; readonly scale: number };
 
-/** The largest accepted exponent. Without a limit, a short input like 1e999999999 would exhaust memory. */
+/**
+ * The largest exponent that `parseDecimal` accepts. Without a limit, a short input like 1e999999999 would exhaust
+ * memory.
+ */
 const exponentMax = 1000;
 
 /** Parses a decimal number. Returns null if the text is not a number or its exponent exceeds ±1000. */

@@ -2,13 +2,13 @@
 
 import { JsonNumber } from '../json/json-tree.ts';
 
-/** Formats a number as Java prints it after parsing it as a double. Integers keep their digits. */
+/** Formats a non-integer literal as Java prints a double. An integer literal keeps its digits. */
 export function normalizeAsJavaDouble(number: JsonNumber): JsonNumber {
   if (/^-?\d+$/.test(number.text)) return number.text === '-0' ? new JsonNumber('0') : number;
   return new JsonNumber(formatJavaDouble(Number(number.text)));
 }
 
-/** Equivalent to Java's `Double.toString`. */
+/** Formats a finite number as Java's `Double.toString` does. */
 export function formatJavaDouble(value: number): string {
   if (value === 0) return Object.is(value, -0) ? '-0.0' : '0.0';
   const size = Math.abs(value);

@@ -18,8 +18,8 @@ export type WriterSchema = {
   /** The schema's id in the registry. Null or absent if messages are written without Confluent's schema id prefix. */
   readonly id?: number | null;
   /**
-   * For Protobuf text with several files, selects the main file, which defines the message types to write. If true (the
-   * default), it is the first file. If false, it is the file that no other file uses.
+   * Selects the main file when the Protobuf text holds several files. By default, the first file is the main one. If
+   * this is false, the main file is the last one whose messages no other file uses.
    */
   readonly isMainFirst?: boolean;
 };
@@ -43,8 +43,8 @@ export type MessageWriter = {
    */
   messageAt(messageIndexes: readonly number[]): string | null;
   /**
-   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for other
-   * formats, or if it cannot decode the payload. The caller then uses the ordinary decoder.
+   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null if the
+   * caller should use the ordinary decoder instead, for example for other formats.
    */
   toEdit(payload: Uint8Array): string | null;
 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { extractSchemas } from './schema-text.ts';
 
-test.each([']', '}'])('extractSchemas returns a stray %s after a schema as a second schema text', (bracket) => {
+test.each([']', '}'])('extractSchemas treats a stray %s after a schema as a separate schema text', (bracket) => {
   const texts = extractSchemas(`{"type":"int"}${bracket}`, 'Avro').map(({ text }) => text);
   expect(texts).toEqual(['{"type":"int"}', bracket]);
 });

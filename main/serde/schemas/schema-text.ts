@@ -61,8 +61,8 @@ function unwrapped(document: string): Unwrapped {
 }
 
 /**
- * Runs `compile`. If it throws InvalidSchema, the error message is extended with the names of the referenced schemas,
- * which the user may have forgotten to paste.
+ * Runs `compile`. If it throws InvalidSchema and a registry response listed references, their names are added to the
+ * error message, because the user may have forgotten to paste them.
  */
 export function withReferenceHint<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {

@@ -5,8 +5,8 @@
 import { formatDecimal } from './decimals.ts';
 
 /**
- * The largest decimal scale that is accepted. Without a limit, a corrupt scale in a record could produce billions of
- * digits.
+ * The largest scale that `DecimalValue.of` accepts. Without a limit, a corrupt scale in a record could produce billions
+ * of digits.
  */
 const scaleMax = 20_000;
 

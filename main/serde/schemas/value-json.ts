@@ -26,7 +26,7 @@ export function printDecodedValue(value: unknown): string {
 const defaultsMax = 2000;
 
 /**
- * Prints a value as JSON, with default values in place of its omitted proto3 fields. Returns undefined if there are no
+ * Prints a value as JSON, adding the default values of omitted Protobuf fields. Returns undefined if there are no
  * defaults to add. Returns null if there are more than `defaultsMax`.
  */
 export function printWithProtoDefaults(value: unknown): string | null | undefined {

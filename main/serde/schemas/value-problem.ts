@@ -41,7 +41,7 @@ export class PathTracker {
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
-    // If `write` throws, `part` stays on the path until `attempt` removes it.
+    // The pop is skipped if `write` throws. `attempt` then restores the path.
     this.#path.pop();
     return result;
   }

@@ -73,8 +73,8 @@ function normalizeYamlSource(source: string): string {
 }
 
 /**
- * Turns a YAML number back into its source text where a JavaScript number would change it. This applies to all numeric
- * keys, such as 007, and to integers beyond 2^53−1.
+ * Replaces some YAML numbers with their source text, so that no digits are lost. This applies to all numeric keys, such
+ * as 007, and to integers beyond ±(2^53−1).
  */
 function keepDigits(document: Document): void {
   visit(document, {

@@ -73,8 +73,8 @@ export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>
 }
 
 /**
- * Finds the keys `__proto__`, `prototype` and `constructor`. They must be reported, because valibot would drop them
- * silently.
+ * Finds the keys `__proto__`, `prototype` and `constructor` in nested maps. Lists are not searched. These keys are
+ * reported because valibot would drop them silently.
  */
 function findReservedKeys(value: unknown, path: YamlPath): YamlPath[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return [];

@@ -23,8 +23,8 @@ export type AuthenticationStep =
 
 export type Authenticator = {
   /**
-   * Whether the client has logged in. It stays true after the first login. From that point, frames are limited by the
-   * maximum request size instead of the smaller SASL limit.
+   * Whether the client has logged in at least once. After the first login, frames are limited by the maximum request
+   * size instead of `sasl.server.max.receive.size`.
    */
   readonly isAuthenticated: boolean;
   /** Processes one frame, and sets the principal on `source` when authentication succeeds. */

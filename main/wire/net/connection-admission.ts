@@ -2,7 +2,7 @@
 // (KIP-308, KIP-612). Node-wide limits are in connection-quotas.ts.
 //
 // What happens to a new connection depends on the limit that it exceeds:
-// - A limit of the listener or the node: the connection waits in a queue.
+// - A limit of the listener or the node: the connection waits in a queue, or is closed if the queue is full.
 // - The connection count of its IP address: the connection is closed immediately.
 // - The creation rate of its IP address: the connection is left unread for the throttle time and then closed.
 
@@ -31,15 +31,15 @@ export type AdmissionLimits = {
 };
 
 /**
- * The maximum number of connections that wait for admission. Kafka has no such queue, and leaves waiting connections in
- * the operating system's accept queue.
+ * The maximum number of connections that wait for admission. Further connections are closed. Kafka instead leaves
+ * waiting connections in the operating system's accept queue.
  */
 const waitingMax = 511;
 const delayedCloseMax = 511;
 
 export type AdmissionCallbacks = {
   admit(connection: Connection, address: string): void;
-  /** Called for each connection that is closed without being served. */
+  /** Called for each connection that admission control rejects. */
   refused(): void;
   /** Reports the number of connections waiting for admission. */
   waiting(count: number): void;
@@ -51,8 +51,8 @@ export type AdmissionOptions = {
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
   /**
-   * If true, the node-wide connection count and rate limits do not apply. Set for the inter-broker listener, so that
-   * clients cannot lock brokers out.
+   * If true, the node-wide connection count and rate limits do not apply. Set for a dedicated inter-broker listener, so
+   * that clients cannot lock brokers out.
    */
   readonly isProtected: boolean;
   readonly outcome: AdmissionCallbacks;
@@ -163,7 +163,8 @@ export class ConnectionAdmission {
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       first.notBeforeMs ??= this.#clock.monotonicMs() + this.#waitMs();
       if (first.notBeforeMs > this.#clock.monotonicMs()) return this.#arm();
-      // Stop admitting while the connection count is at its limit. Admission resumes when another connection closes.
+      // Stop admitting while the connection count is at its limit. Admission resumes when a connection closes or the
+      // limit is raised.
       if (!this.#hasRoom()) return;
       this.#waiting.shift();
       this.#callbacks.waiting(this.#waiting.length);
@@ -204,7 +205,10 @@ export class ConnectionAdmission {
     this.#callbacks.admit(connection, address);
   }
 
-  /** Closes a throttled connection after `delayMs`. The delay slows down a client that reconnects in a loop. */
+  /**
+   * Closes a throttled connection after `delayMs`, which slows down a client that reconnects in a loop. If too many
+   * connections are already waiting to be closed, it is closed immediately.
+   */
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
     const held: UnadmittedConnection =

@@ -80,16 +80,16 @@ export class ConnectionQuotas {
   }
 
   /**
-   * Removes a connection that `throttleMs` counted from the node's creation rate. Call it if that connection is then
-   * rejected.
+   * Reverses the count that `throttleMs` added to the node's connection creation rate. Called when the connection is
+   * then throttled for its IP address.
    */
   undoConnectionCount(): void {
     if (this.#limits.connectionRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());
   }
 
   /**
-   * Counts one new connection against the rate limit of its IP address, and returns the throttle time. A throttled
-   * connection is not counted, because it will be closed.
+   * Returns the throttle time for a new connection from an IP address. The connection counts toward the address's rate
+   * only if it is not throttled, because a throttled connection will be closed.
    */
   addressThrottleMs(address: string): number {
     const bound = this.#limits.connectionRateMaxOf(address);

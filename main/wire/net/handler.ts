@@ -34,8 +34,8 @@ export type RequestContext = Requester & {
   /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
   /**
-   * Set on ShareFetch and ShareAcknowledge requests while an injected error fault is active. Returns the error code
-   * that the handler must report for a topic, or NONE.
+   * Set on share group requests while Highwater's fault injection is returning errors. Returns the error code that the
+   * handler must report for a topic, or NONE.
    */
   readonly injectedTopicError?: (topic: string) => number;
 };

@@ -13,7 +13,10 @@ export type HttpGetOptions = {
 
 const defaultPorts: Readonly<Record<string, number>> = { 'http:': 80, 'https:': 443 };
 
-/** Fetches a URL and returns the response body as text. Throws NetworkError. */
+/**
+ * Fetches a URL and returns the response body as text. Throws NetworkError on failure, including any status other than
+ * 200.
+ */
 export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: HttpGetOptions): Promise<string> {
   const port = url.port === '' ? (defaultPorts[url.protocol] ?? 0) : Number(url.port);
   const deadlineMs = clock.monotonicMs() + timeoutMs;

@@ -26,7 +26,7 @@ describe('LatencyHistogram', () => {
     expect([Math.round(half), Math.round(most / 10)]).toEqual([1, 10]);
   });
 
-  it('drops old samples when the histogram is read after their window has expired', () => {
+  it('drops samples from expired time windows when the histogram is read', () => {
     const histogram = new LatencyHistogram();
     histogram.record(1000);
     const worst = (nowMs: number): number =>

@@ -1,5 +1,5 @@
 // Controls when a client may attempt a SASL login. It limits the login rate per broker, and keeps rejected credentials
-// from being tried again too soon. All connection pools that use the same credentials share one gate.
+// from being tried again too soon. Connection pools that use the same credentials can share one gate.
 
 import { RateLimiter, type RateLimit } from '../../runtime/rate-limiter.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -17,8 +17,8 @@ const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
  */
 const transientBackoffMs = 1000;
 /**
- * How long `admit` with `failsFast` keeps throwing a transient login failure. It is longer than `transientBackoffMs`,
- * so the failure does not expire between two retries.
+ * How long a transient login failure is remembered. During this time, `admit` rethrows the failure if `failsFast` is
+ * set. It exceeds `transientBackoffMs`, so that the failure is still remembered at the next retry.
  */
 const recentFailureMs = 3000;
 const addressesMax = 1000;

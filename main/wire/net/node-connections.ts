@@ -31,7 +31,10 @@ export type NodeConnectionsOptions = {
   readonly negotiate?: boolean;
   /** If absent, connections use plaintext without authentication. */
   readonly security?: PeerSecurity;
-  /** Called when the handshake fails: a bad certificate, a rejected login, or TLS on only one side. */
+  /**
+   * Called when a TLS handshake or SASL login fails, for example because of a bad certificate, a wrong password, or TLS
+   * on only one side.
+   */
   readonly onRefused?: (nodeId: number, error: NetworkError) => void;
   /** If set, logins are paced by this gate, and a failed login is thrown as LoginError instead of NetworkError. */
   readonly loginGate?: LoginGate;
@@ -51,7 +54,7 @@ type NodeState = {
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
-  /** The number of requests that are waiting for the connection or for a response. */
+  /** The number of `send` calls that are waiting for the connection or for a response. */
   pendingCount: number;
   closesWhenIdle: boolean;
 };
@@ -106,14 +109,18 @@ export class NodeConnections {
     return this.#nodes.get(nodeId)?.open?.isOpen === true;
   }
 
-  /** Whether the node supports the API. Returns true if no ApiVersions response has been received from the node. */
+  /**
+   * Whether the node supports the API, according to the ApiVersions response on its latest connection. Returns true if
+   * that is unknown.
+   */
   serves(nodeId: number, api: Api): boolean {
     return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
   }
 
   /**
    * Returns the monotonic time at which the node's reconnect backoff ends. If there is no backoff, the result is 0 or a
-   * time in the past. A backoff starts when a connection attempt fails or a connection is lost, even an idle one.
+   * time in the past. A backoff normally starts when a connection attempt fails or a connection is lost, even an idle
+   * one.
    */
   connectableAtMs(nodeId: number): number {
     return this.#nodes.get(nodeId)?.blockedUntilMs ?? 0;

@@ -1,6 +1,6 @@
-// Measures a per-second rate over a sliding window of samples, as Kafka's quota metrics do. The window always counts as
-// at least `sampleCount - 1` samples long. Otherwise a small burst right after the start would look like a very high
-// rate.
+// Measures a per-second rate over a sliding window of samples, as Kafka's quota metrics do. The rate is computed over
+// at least `sampleCount - 1` sample periods, even if less time has passed. Otherwise a small burst right after the
+// start would look like a very high rate.
 
 export class QuotaRate {
   readonly #sampleCount: number;

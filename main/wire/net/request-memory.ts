@@ -3,7 +3,7 @@
 // until memory is released.
 
 export class RequestMemoryLimiter {
-  /** The memory limit in bytes, or −1 for no limit. */
+  /** The memory limit in bytes. Zero or less means no limit. */
   #bytesMax = -1;
   #usedBytes = 0;
   readonly #waiting = new Set<() => void>();

@@ -13,7 +13,10 @@ export type RequestTrace = {
   waits(): void;
   /** Called when the handler has produced its response. Null means that no response is sent. */
   decided(response: unknown): void;
-  /** Called when the response is written to the connection, after the responses to earlier requests. */
+  /**
+   * Called when the response is queued for writing, after the responses to earlier requests. `encoded` is null if the
+   * request has no response.
+   */
   sent(encoded: EncodedChunks | null): void;
 };
 

@@ -27,7 +27,7 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
   expect(lost).toEqual(['b']);
 });
 
-test('keeps a connection whose only response exceeds the memory limit, and shrinks the record budget until it is read', () => {
+test('does not evict a connection for a single oversized response, and minimizes the record budget until the client reads it', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

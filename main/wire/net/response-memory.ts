@@ -23,7 +23,8 @@ export class ResponseMemoryLimiter {
   #heldBytes = 0;
 
   /**
-   * The number of record bytes that one response may contain now. If the first batch alone is larger, it is still sent.
+   * The budget for record bytes in the next fetch response. It is a soft limit: a first batch that exceeds it is still
+   * sent.
    */
   get recordBudgetBytes(): number {
     return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * recordBudgetFraction));

@@ -12,9 +12,9 @@ export type RouteOptions = {
   /** The listeners that serve the API. Defaults to the listeners on which Kafka serves it. */
   readonly listeners?: readonly ListenerKind[];
   /**
-   * If true, a request may start while earlier pipelined requests on its connection are still in progress. Kafka
-   * guarantees that requests take effect in order. So set this only if the handler makes its changes synchronously,
-   * like the log append in Produce.
+   * If true, a request may start before earlier requests on its connection have completed, provided that their routes
+   * set this option too. Kafka guarantees that requests take effect in order. So set this only if the handler makes its
+   * changes synchronously, like the log append in Produce.
    *
    * Any other request waits until all earlier requests have completed. Responses are always sent in request order.
    */

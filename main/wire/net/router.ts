@@ -82,8 +82,8 @@ export class Router {
   }
 
   /**
-   * Finds the route for a frame and decodes the request. Throws RequestRefused if the request cannot be served. One
-   * exception is an ApiVersions request of an unsupported version, for which it returns the encoded error response.
+   * Finds the route for a frame and decodes the request. For an ApiVersions request of an unsupported version, returns
+   * the encoded error response instead. Throws RequestRefused for any other request that cannot be served.
    */
   open(frame: Buffer, source: RequestSource, receivedMs: number): DecodedRequest | EncodedChunks {
     if (frame.length < headerBytesMin) {

@@ -41,7 +41,7 @@ export type RpcClientOptions = {
 
 export type SendOptions = {
   readonly timeoutMs?: number;
-  /** The API version to use. Defaults to the latest version that both sides support. */
+  /** The API version to use. Defaults to the result of `RpcClient.versionOf`. */
   readonly version?: number;
   /** An upper limit on the version that is chosen when `version` is not given. */
   readonly versionMax?: number;
@@ -95,9 +95,9 @@ export class RpcClient {
   #isOpen = true;
   #deadlineTimer: Timer | null = null;
   #armedForMs = Infinity;
-  /** Monotonic time after which the client re-authenticates before sending the next request (KIP-368). */
+  /** Monotonic time after which the next `send` first re-authenticates (KIP-368). */
   #renewLoginAtMs = Infinity;
-  /** The re-authentication in progress, if any. New requests wait for it. */
+  /** The re-authentication in progress, if any. New `send` calls wait for it. */
   #renewal: Promise<void> | null = null;
 
   private constructor(options: RpcClientOptions, connection: Connection) {
@@ -140,7 +140,10 @@ export class RpcClient {
     return this.#apiVersions;
   }
 
-  /** The version that `send` uses for an API. Throws UnsupportedVersionError if there is no common version. */
+  /**
+   * Returns the latest stable version of an API that both sides support. Without negotiation, the node is assumed to
+   * support every version. Throws UnsupportedVersionError if there is no common version.
+   */
   versionOf(api: Api): number {
     const newest = latestStableVersion(api);
     if (this.#supportedVersions === null) return newest;
@@ -223,7 +226,10 @@ export class RpcClient {
     return `${this.#options.host}:${this.#options.port}`;
   }
 
-  /** Performs the SASL login. Throws NetworkError 'handshake' if the node rejects the login. */
+  /**
+   * Performs the SASL login, if one is configured. On failure, closes the connection and throws NetworkError. A
+   * rejected login has the code 'handshake'.
+   */
   async #logIn(): Promise<void> {
     const { security, clock, connectTimeoutMs } = this.#options;
     const logIn = security?.logIn ?? null;

@@ -1,6 +1,6 @@
 // The server side of one connection. It splits the stream into frames, starts requests in the order Kafka would, and
-// sends responses in request order. It pauses reading when too much work is queued or the client is not reading its
-// responses.
+// sends responses in request order. It applies backpressure by pausing reads, for example when too many requests are
+// queued or the client is not reading its responses.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { formatAddressLikeJava } from '../../core/ip-address.ts';
@@ -30,8 +30,8 @@ export type ConnectionLimits = {
   /** Reading pauses when this many requests of one connection are queued or running. */
   readonly connectionInFlightMax: number;
   /**
-   * Reading from a connection pauses when its queued requests total this many bytes. A single request is accepted even
-   * if it is larger.
+   * Reading from a connection pauses when its queued requests total this many bytes. This does not limit the size of a
+   * single request.
    */
   readonly connectionWaitingBytesMax: number;
 };
@@ -77,7 +77,7 @@ type InFlight = {
 type Waiting = { readonly frame: Buffer; readonly receivedMs: number };
 
 const lengthPrefixBytes = 4;
-/** Responses are batched into socket writes of about this size. */
+/** While queued requests are being started, buffered responses are flushed to the socket once they reach this size. */
 const writeBytesMax = 1024 * 1024;
 
 export class ServerConnection implements RequestSource {
@@ -90,8 +90,8 @@ export class ServerConnection implements RequestSource {
   clientId: string | null = null;
   lastActiveMs: number;
   /**
-   * False until the principal has been derived from the client's TLS certificate. It is always true on plaintext and
-   * SASL listeners, which do not use the certificate.
+   * On a TLS listener without SASL, this is false until the principal has been derived from the client's certificate.
+   * On other listeners it is always true.
    */
   #isIdentified: boolean;
   readonly #connection: Connection;
@@ -110,7 +110,7 @@ export class ServerConnection implements RequestSource {
   /** True once the client has disconnected. Requests that it had already sent are still served. */
   #isPeerClosed = false;
   #isPaused = false;
-  /** False while the socket's write buffer is full. No request starts until it drains. */
+  /** False while the socket's write buffer is full. No request starts until it drains or the client disconnects. */
   #isDrained = true;
   #isStarting = false;
   /** The timer that ends the current throttle period, or null if the connection is not throttled. */
@@ -389,8 +389,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * Updates the memory that this connection counts against `queued.max.request.bytes`. That is its queued requests, its
-   * running Produce and Fetch requests, and the full size of a partly received request.
+   * Updates the memory that this connection counts against `queued.max.request.bytes`: its queued requests, its running
+   * `isPipelined` requests (Produce and Fetch), and the full size of a partly received request.
    */
   #updateRequestMemory(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;
@@ -430,7 +430,7 @@ export class ServerConnection implements RequestSource {
   #close(kind: ConnectionProblem['kind'], error: unknown): void {
     const { connectionId, clientAddress } = this;
     const message = errorMessage(error);
-    // Close gracefully instead of resetting, so that responses in flight still arrive.
+    // Close gracefully instead of resetting, so that responses already written to the socket still arrive.
     this.#connection.end();
     this.#stop();
     // If the client has already disconnected, run the close handler now, because the socket's close event will not fire

@@ -1,4 +1,5 @@
-// Server counters, cumulative since the server started listening. Telemetry computes rates from them.
+// The counters of one listener, from which telemetry computes rates. Most are cumulative. `connectionsOpen` and
+// `connectionsWaiting` are current values.
 
 import { LatencyHistogram } from './latency-histogram.ts';
 
@@ -22,7 +23,7 @@ export type ApiCounters = {
 export class ServerCounters {
   connectionsOpen = 0;
   connectionsAccepted = 0;
-  /** Connections that the operating system has accepted but that are waiting on a count or rate limit. */
+  /** The number of connections that are waiting for admission because of a connection count or rate limit. */
   connectionsWaiting = 0;
   /** Connections closed without being served, usually because their address exceeded its count or rate limit. */
   connectionsRefused = 0;

@@ -226,7 +226,7 @@ describe('client disconnects', () => {
     expect(server.counters.connectionsOpen).toBe(1);
   });
 
-  it("closes the server without waiting for a disconnected client's requests", async () => {
+  it('server.close() does not wait for the pending requests of a disconnected client', async () => {
     const { handler, started } = gate();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);
@@ -259,7 +259,7 @@ describe('ApiVersions', () => {
     ]);
   });
 
-  it('omits features with minimum level 0 in version 3, and rejects an invalid client software name', async () => {
+  it('omits features with minimum level 0 from a version 3 response, and rejects an invalid client software name', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     const encodeApiVersions = (version: number, clientSoftwareName: string): Buffer =>
@@ -316,7 +316,7 @@ describe('invalid requests', () => {
     expect(server.counters.connectionsOpen).toBe(0);
   });
 
-  it('delivers the responses to earlier requests before closing the connection', async () => {
+  it('delivers the responses to earlier requests before closing the connection for an invalid request', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeRawRequestFrame(999, 0, 2), encodeHeartbeatFrame(3)]));

@@ -35,7 +35,7 @@ export type ServerLimits = ConnectionLimits &
      * timeout.
      */
     readonly connectionIdleMsMax: number;
-    /** `queued.max.request.bytes`, across all connections. −1 means unlimited. */
+    /** `queued.max.request.bytes`, across all connections of this listener. −1 means unlimited. */
     readonly queuedRequestBytesMax: number;
   };
 
@@ -95,7 +95,10 @@ export type ServerOptions = {
 
 const defaultNames = { client: 'PLAINTEXT', controller: 'CONTROLLER' } as const;
 
-/** How many times the server checks for idle connections within one `connections.max.idle.ms` period. */
+/**
+ * How many times the server checks for idle connections per `connections.max.idle.ms` period. Checks are at least
+ * `idleCheckMsMin` apart.
+ */
 const idleChecksPerPeriod = 4;
 const idleCheckMsMin = 100;
 
@@ -160,8 +163,8 @@ export class RpcServer {
   }
 
   /**
-   * Changes limits at run time. If the node now has more connections than `max.connections` allows, the excess
-   * connections are closed.
+   * Changes limits at run time. If the node now exceeds `max.connections`, this listener closes connections to meet the
+   * limit, unless `isProtected` is set.
    */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);

@@ -196,7 +196,7 @@ describe('encoding', () => {
     expect(decoded.maxBytes).toBe(0x7fffffff);
   });
 
-  test('rejects a field that does not exist in the version, but drops an ignorable one', () => {
+  test('rejects a field that the version lacks, unless the field is marked ignorable', () => {
     const write = () => produceApi.request.encodeToBuffer(2, {});
     expect(write).toThrow(UnsupportedVersionError);
     expect(() => fetchApi.request.encodeToBuffer(15, { replicaId: 3 })).toThrow(

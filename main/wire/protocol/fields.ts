@@ -140,7 +140,7 @@ export function uint32(versions: string, options?: Options<number>): Field<numbe
   return field('uint32', versions, options, null, 0);
 }
 
-/** Decodes to a number, and fails for values outside ±(2^53−1). */
+/** Decodes to a number. Values outside ±(2^53−1) are rejected, unless the reader has the `wide` option. */
 export function int64(versions: string, options?: Options<number>): Field<number> {
   return field('int64', versions, options, null, 0);
 }

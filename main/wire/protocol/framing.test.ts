@@ -74,7 +74,7 @@ test('rejects a negative or oversized length after delivering the earlier frames
   }
 });
 
-test('accepts a frame length of 2 GB, and reports only the bytes received so far as pending', () => {
+test('accepts a length prefix of 2 GB, and counts only the received bytes in pendingBytes', () => {
   const splitter = new FrameSplitter({ frameBytesMax: 0x7fffffff });
   const prefix = Buffer.from('7fffffff', 'hex');
   splitter.push(Buffer.concat([prefix, Buffer.alloc(10)]), () => expect.unreachable());

@@ -24,8 +24,8 @@ export class FrameSplitter {
   #frameFilled = 0;
 
   /**
-   * On a server, `frameBytesMax` is `socket.request.max.bytes`. A frame of up to `eagerFrameBytesMax` bytes is
-   * allocated at once. The buffer of a larger frame grows as its bytes arrive.
+   * `frameBytesMax` limits the frame size, for example to `socket.request.max.bytes` on a server. A frame of up to
+   * `eagerFrameBytesMax` bytes is allocated at once. The buffer of a larger frame grows as its bytes arrive.
    */
   constructor(options: { readonly frameBytesMax: number; readonly eagerFrameBytesMax?: number }) {
     this.frameBytesMax = options.frameBytesMax;
@@ -37,7 +37,9 @@ export class FrameSplitter {
     return this.#frame === null ? this.#prefixFilled : prefixBytes + this.#frameFilled;
   }
 
-  /** The size that the incomplete frame's length prefix declares. It is 0 until the next prefix has arrived. */
+  /**
+   * The declared size of the frame being received. It is 0 between frames and while the length prefix is incomplete.
+   */
   get announcedBytes(): number {
     return this.#frame === null ? 0 : this.#frameBytes;
   }

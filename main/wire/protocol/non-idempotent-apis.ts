@@ -1,6 +1,6 @@
-// The admin APIs that are not idempotent. Their requests must not be retried while the outcome of the first attempt is
-// unknown. A retry could change the cluster twice, or fail because the first attempt succeeded (for example with
-// TOPIC_ALREADY_EXISTS).
+// Admin APIs that Highwater treats as not idempotent. Their requests must not be retried while the outcome of the first
+// attempt is unknown. A retry could change the cluster twice, or fail because the first attempt succeeded (for example
+// with TOPIC_ALREADY_EXISTS).
 
 import { addRaftVoterApi } from './messages/add-raft-voter.ts';
 import { alterPartitionReassignmentsApi } from './messages/alter-partition-reassignments.ts';

@@ -2,7 +2,7 @@
 
 import { ErrorCode } from './errors.ts';
 
-/** The errors after which Highwater's producers assume that the leader may have appended the batch. */
+/** After these errors the batch may have been appended, regardless of the base offset in the response. */
 const ambiguousProduceErrors: ReadonlySet<number> = new Set([
   ErrorCode.REQUEST_TIMED_OUT,
   ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
@@ -10,8 +10,8 @@ const ambiguousProduceErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * The errors that a broker returns both before the append and after it, when it stops leading the partition while an
- * acks=all request waits for the followers.
+ * A broker can return these errors either before or after the append. The second case occurs, for example, when it
+ * loses leadership while an acks=all request waits for the followers. The base offset distinguishes the two cases.
  */
 const leadershipErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,

@@ -37,8 +37,8 @@ export class FrameSizeError extends ProtocolError {
 }
 
 /**
- * Thrown when a message does not have the requested version, or when a field is set that does not exist in that
- * version. It corresponds to UNSUPPORTED_VERSION (35).
+ * Thrown when a message does not have the requested version, or when that version lacks a field that is set and not
+ * ignorable. It corresponds to UNSUPPORTED_VERSION (35).
  */
 export class UnsupportedVersionError extends ProtocolError {
   override readonly name: string = 'UnsupportedVersionError';

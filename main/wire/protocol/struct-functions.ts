@@ -1,6 +1,6 @@
 // Generates JavaScript source for one read function and one write function per struct and version. This is faster than
-// a generic function, whose field accesses V8 cannot optimize. The generated code contains only field and method names
-// from the schemas, and never data from the network.
+// a generic function, whose field accesses V8 cannot optimize. The source is built only from the schemas, and never
+// from data received over the network.
 
 import { addFieldPathToError } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
@@ -30,13 +30,13 @@ export type StructField = {
 };
 
 export type Struct = {
-  /** The fields in schema order, which is also their order on the wire. */
+  /** The fields in schema order. Untagged fields appear on the wire in this order. */
   readonly fields: readonly StructField[];
   /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
   /**
-   * Writes the tagged fields, and rejects fields that do not exist in this version. It is called only if the value has
-   * a field of either kind.
+   * Writes the tagged fields, and validates fields that do not exist in this version. It is skipped if the value sets
+   * no field of either kind.
    */
   readonly writeRest: Write<StructValues>;
 };

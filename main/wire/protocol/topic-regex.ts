@@ -47,7 +47,7 @@ const parts =
  * compiling, because 300 such terms take seconds to compile.
  */
 function stepsOf(source: string): number {
-  /** The number of steps in each enclosing pair of parentheses, innermost last. */
+  /** A stack with the step count of the whole expression, followed by that of each open parenthesis. */
   const groups = [0];
   let last = 0;
   const add = (steps: number): void => {

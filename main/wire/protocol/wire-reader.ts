@@ -106,8 +106,8 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Implements `int64Saturating` when the `wide` option is set. A value of ±(2^53−1) or beyond is returned as a bigint.
-  // This includes 2^53−1 itself, because the schemas use that number to represent Kafka's default of 2^63−1.
+  // Implements `int64Saturating` when the `wide` option is set: large values are returned as bigints instead of being
+  // clamped. Even 2^53−1 becomes a bigint, because as a number it represents Kafka's default of 2^63−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

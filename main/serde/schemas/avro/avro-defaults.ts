@@ -1,4 +1,5 @@
-// Checks that a default value in an Avro schema matches its type. Pure.
+// Checks that a default value in an Avro schema has the right JSON form for its type. Enum symbols and the sizes of
+// fixed types are not checked. Pure.
 
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { resolveType, type AvroType } from './avro-types.ts';

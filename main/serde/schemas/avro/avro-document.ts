@@ -12,7 +12,7 @@ export function parseAvroDocument(text: string): AvroType {
   const texts = extractSchemas(text, 'Avro');
   const types = withReferenceHint(texts, () => parsed(texts.map((each) => each.text)));
   const used = types.length === 1 ? [] : types.map((type) => typesIn(type));
-  // The main schema is the one that no other schema references.
+  // The main schema is the last one that no other schema references. If all are referenced, use the last schema.
   const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));
   const main = types.findLast((type) => !isUsed(type)) ?? types.at(-1);
   if (main === undefined) throw new InvalidSchema('there is no schema in this text');

@@ -1,6 +1,6 @@
-// Converts Avro bytes to JSON that a user can edit and produce again. Union values normally appear without their branch
-// name. That is ambiguous if two branches look the same in JSON, such as a string and an enum. If the encoder would
-// pick a different branch for such a value, the JSON includes the branch names. Pure.
+// Converts Avro bytes to JSON that a user can edit and produce again. Union values are printed without their branch
+// names, unless encoding that JSON would select a different branch. This can happen when two branches look the same in
+// JSON, such as a string and an enum. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';

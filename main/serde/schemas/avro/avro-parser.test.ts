@@ -10,11 +10,11 @@ function parseUnion(union: readonly unknown[], isNew: boolean): void {
   new AvroParser({ isNew }).parse(JSON.stringify({ type: 'record', name: 'R', namespace: 'shop', fields }));
 }
 
-test.each([true, false])('accepts a union of two references in object form (isNew: %s)', (isNew) => {
+test.each([true, false])('accepts a union of two type references written as {"type": name} (isNew: %s)', (isNew) => {
   expect(() => parseUnion([{ type: 'R' }, { type: 'E' }], isNew)).not.toThrow();
 });
 
-test('rejects a union that names one type in two ways, unless the schema is already registered', () => {
+test('rejects a union that lists a type by both its short and its full name, but only in a new schema', () => {
   expect(() => parseUnion(['R', 'shop.R'], true)).toThrow('shop.R is in a union twice');
   expect(() => parseUnion(['R', 'shop.R'], false)).not.toThrow();
 });

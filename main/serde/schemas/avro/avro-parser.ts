@@ -83,7 +83,7 @@ export class AvroParser {
     return type;
   }
 
-  /** Parses schemas that may reference each other in any order. */
+  /** Parses schemas that may reference each other in any order. Field defaults are not validated. */
   parseAll(texts: readonly string[]): readonly AvroType[] {
     const types = texts.map((text) => this.#read(text));
     this.#resolve();
@@ -290,9 +290,11 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
 }
 
 /**
- * Returns the name that must be unique within a union. As in Avro's Java library, this is the name of a named type, and
- * otherwise the kind of type, such as "array". `space` is the namespace in which references are resolved. If it is
- * null, references are compared as written, so that a schema that is already registered remains valid.
+ * Returns the name by which duplicate branches of a union are detected. As in Avro's Java library, a named type uses
+ * its full name, and any other type uses its kind, such as "array".
+ *
+ * References are resolved in the namespace `space`. Pass null to compare them as written, which keeps already
+ * registered schemas valid.
  */
 function nameInUnion(branch: AvroType, schema: Json, space: string | null): string {
   if (branch.kind !== 'reference') return 'name' in branch ? fullName(branch.name) : branch.kind;

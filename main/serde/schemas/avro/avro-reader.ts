@@ -17,7 +17,7 @@ const depthMax = 200;
 
 /**
  * Selects which union values are wrapped in their branch name, as in {"string": "text"}. With `alike`, a value is
- * wrapped only if another branch of its union has the same JSON type.
+ * wrapped only if another branch of its union has the same JSON type. Null is never wrapped.
  */
 type NamedBranches = 'none' | 'alike' | 'all';
 

@@ -1,4 +1,4 @@
-// The parsed form of an Avro schema. It keeps the same information, in the same order, as the Java library. Pure.
+// The parsed form of an Avro schema, modeled on Avro's Java library. Pure.
 
 import type { Json } from '../../json/json-tree.ts';
 

@@ -92,7 +92,7 @@ test.each([
   expect(() => write(schema, json)).toThrow(message);
 });
 
-test('accepts a long in quotes, bytes as one character per byte, and a time with a zone offset', () => {
+test('accepts a quoted long, bytes given as a Latin-1 string, and a timestamp with a zone offset', () => {
   expect(hexOf('long', '"9007199254740993"')).toBe('8280808080808020');
   expect(hexOf('bytes', '"\\u00ffA"')).toBe('04ff41');
   const millis = { type: 'long', logicalType: 'timestamp-millis' };

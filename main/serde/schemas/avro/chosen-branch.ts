@@ -1,5 +1,5 @@
-// Converts between a union branch that the user chose and the JSON that makes the Avro encoder select that branch.
-// Pure.
+// Connects the union selector of the input form with the Avro encoder: finds the branch of a JSON value, and builds
+// JSON that selects a given branch. Pure.
 
 import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
@@ -22,8 +22,8 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
 }
 
 /**
- * Returns the union branch that the Avro encoder would choose for a value, and the value without any branch name around
- * it. Returns null if no branch matches.
+ * Returns the union branch for a value, and the value without any branch name around it. If no branch can encode the
+ * value, the most likely branch is returned. Returns null if there is no plausible branch.
  */
 export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [index] = writableBranches(branches, value);

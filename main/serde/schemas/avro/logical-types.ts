@@ -31,8 +31,8 @@ const avroTemporalTypes: Readonly<Record<string, LogicalType>> = {
 };
 
 /**
- * The logical types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
- * timestamps are local times. It writes a column with a time zone as an ISO 8601 string instead.
+ * The date and time types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
+ * timestamps are local times, because it writes columns with a time zone as ISO 8601 strings.
  */
 const connectTemporalTypes: Readonly<Record<string, LogicalType>> = {
   'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },

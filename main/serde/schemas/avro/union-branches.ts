@@ -15,9 +15,9 @@ export function candidateBranches(branches: readonly AvroType[], value: Json): r
 }
 
 /**
- * Returns the indexes of the union branches that match a value best. `writable` lists the branches that can encode it.
- * A record type with all its fields given is a better match than one that needs defaults. Several results mean that
- * several record types match equally well.
+ * Picks the best match among `writable`, the indexes of the union branches that can encode the value. Among record
+ * types, one whose fields are all given is preferred over one that needs defaults. Returns several indexes if record
+ * types tie.
  */
 export function findBestMatchingBranches(
   branches: readonly AvroType[],

@@ -10,8 +10,8 @@ export type FormType = { readonly words: string } & (
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
   /**
-   * `isFree` marks free text, which has no required format. The form has a button that sets such a field to the empty
-   * string.
+   * `isFree` is true for text without a required format, for which the empty string is a valid value. The form can then
+   * offer a button that sets the field to the empty string.
    */
   | { readonly kind: 'text'; readonly isFree?: boolean }
 );
@@ -28,7 +28,10 @@ export type FormField = {
   readonly alias?: string;
   readonly type: FormType;
   readonly doc: string | null;
-  /** A label for what omitting the field means, such as "default 5" or "not set". Null if the field is required. */
+  /**
+   * The label that explains what happens if the field is omitted, such as "default 5" or "not set". Null if the field
+   * is required.
+   */
   readonly absent: string | null;
   /** The name of the Protobuf oneof that the field belongs to. Only one field of a oneof can be set. */
   readonly oneof?: string | null;
@@ -62,8 +65,8 @@ export function needsWideLayout(type: FormType, depth = 0): boolean {
 const wideLayoutDepthMax = 3;
 
 /**
- * Returns the value that an empty form starts with, such as an empty string or list. A record starts with those
- * required fields that need no input, such as lists and nested records.
+ * Returns the value that an empty form starts with, such as an empty string or list. In a record, only required fields
+ * that need no user input are filled in, such as lists and nested records.
  */
 export function initialFormValue(type: FormType, depth = 0): Json {
   switch (type.kind) {

@@ -10,15 +10,12 @@ import { mayMatchType, type FormField, type FormType } from './form-type.ts';
  */
 const stepsMax = 20;
 /**
- * The maximum number of `oneOf` and `anyOf` alternatives built for one subschema, since nesting multiplies their
- * number. Further alternatives are edited as plain JSON.
+ * Limits how many alternatives (such as those of `oneOf`) are built for one subschema, because nested alternatives
+ * multiply. Beyond the limit, the user edits the value as plain JSON.
  */
 const optionsMax = 2000;
 
-/**
- * The work spent on one subschema so far. `steps` is the depth of nested alternatives, and `options` counts all
- * alternatives built.
- */
+/** Counters that are checked against `stepsMax` and `optionsMax` while the form of one subschema is built. */
 type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
 export function buildJsonSchemaForm(root: Json): FormType {

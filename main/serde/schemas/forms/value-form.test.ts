@@ -84,7 +84,7 @@ test('writes the union branch that the user chose', () => {
   expect(ref.chosen(new Map())).toMatchObject({ index: 2 });
 });
 
-test('setting a oneof field clears the other one, and a field is found by its proto name or JSON name', () => {
+test('clears the other fields of a oneof when one is set, and finds a field by its proto name or JSON name', () => {
   const schema: WriterSchema = {
     kind: 'PROTOBUF',
     text: `syntax = "proto3"; import "google/protobuf/timestamp.proto";
@@ -166,7 +166,7 @@ test("the Avro encoder accepts a form's initial value once the required fields a
 test.each([
   [0, true],
   [1, false],
-])('offers the empty string for a JSON string with minLength %i: %s', (minLength, isFree) => {
+])('for a JSON string with minLength %i, sets isFree (empty string allowed) to %s', (minLength, isFree) => {
   const form = buildFormForSchema({ kind: 'JSON', text: JSON.stringify({ type: 'string', minLength }) }, null);
   expect(form).toMatchObject({ kind: 'text', isFree });
 });

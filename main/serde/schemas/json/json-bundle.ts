@@ -18,7 +18,9 @@ const mapKeywords: ReadonlySet<string> = new Set([
   'dependencies',
   'dependentSchemas',
 ]);
-/** Keywords that exist only to make a schema referable. They are not copied, because the bundle has its own `$defs`. */
+/**
+ * Keywords that identify a schema or hold its definitions. They are not copied, because the bundle has its own `$defs`.
+ */
 const identifierKeywords: ReadonlySet<string> = new Set([
   ...['$id', 'id', '$anchor', '$dynamicAnchor', '$recursiveAnchor', '$defs', 'definitions'],
 ]);
@@ -68,8 +70,8 @@ class Bundler {
     const copy = new Map<string, Json>();
     for (const [keyword, value] of json) {
       if (referenceKeywords.has(keyword) && typeof value === 'string') {
-        // If the reference does not resolve against the nearest `$id`, try `start`. Many schemas give each subschema an
-        // `$id` but still use "#" to mean the whole file.
+        // If the reference does not resolve against the nearest `$id`, resolve it against `start`. This supports
+        // schemas that give each subschema an `$id` but still use "#" to mean the whole file.
         copy.set('$ref', this.#pointer(value, location) ?? this.#pointer(value, start) ?? value);
       } else if (schemaKeywords.has(keyword)) copy.set(keyword, this.#copy(value, location, start));
       else if (mapKeywords.has(keyword) && isObject(value)) copy.set(keyword, copyAll(value));

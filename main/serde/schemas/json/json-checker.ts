@@ -42,7 +42,7 @@ function asInvalidSchema<Result>(run: () => Result): Result {
   }
 }
 
-/** Keywords whose errors only indicate that a nested schema failed. */
+/** Keywords whose errors usually just report that a nested schema failed. */
 const summaryKeywords = new Set([
   ...['properties', 'patternProperties', 'items', 'prefixItems', 'allOf', '$ref', '$recursiveRef', 'dependentSchemas'],
   ...['additionalProperties', 'unevaluatedProperties', 'additionalItems', 'unevaluatedItems', 'if', 'then', 'else'],

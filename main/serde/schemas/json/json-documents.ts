@@ -83,8 +83,8 @@ export class JsonSchemaRefResolver {
 }
 
 /**
- * Returns the location of a subschema within `outer`. A subschema with its own `$id` counts as a separate document, and
- * its references resolve against that id.
+ * Returns the location of a subschema within `outer`. A subschema whose `$id` has no fragment counts as a separate
+ * document, and its references resolve against that id.
  */
 export function locateSubschema(outer: JsonLocation, json: Json): JsonLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
@@ -110,7 +110,8 @@ function follow(from: JsonLocation, pointer: string): JsonLocation | null {
 }
 
 /**
- * If a pointer starts with `definitions` and the schema has only `$defs`, or the reverse, the other keyword is used.
+ * `definitions` and `$defs` are interchangeable at the start of a JSON pointer. If the schema lacks one, the other is
+ * tried.
  */
 const otherName: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
 

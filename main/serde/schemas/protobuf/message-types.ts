@@ -53,8 +53,8 @@ export type MessageField = {
 
 export class ProtoMessageTypes {
   /**
-   * The full names of the message types declared in the schema text. The entry types that protoc generates for maps are
-   * left out.
+   * The full names of the message types declared in the schema text, except for proto2 groups and the entry types that
+   * protoc generates for maps.
    */
   readonly names: readonly string[];
   /** The top-level messages of the main file, in declaration order. */
@@ -74,8 +74,8 @@ export class ProtoMessageTypes {
   readonly #unresolved: { readonly fullName: string; readonly fields: Map<number, MessageField> }[] = [];
 
   /**
-   * Parses one or more concatenated .proto files. With `isMainFirst`, the first file is the main one. Otherwise the
-   * main file is the one that no other file uses. Throws InvalidSchema.
+   * Parses one or more concatenated .proto files. With `isMainFirst`, the first file is the main one. Otherwise
+   * `#mainFile` picks it. Throws InvalidSchema.
    */
   constructor(text: string, { isMainFirst = false }: { readonly isMainFirst?: boolean } = {}) {
     const texts = extractSchemas(text, 'Protobuf');
@@ -227,8 +227,9 @@ export class ProtoMessageTypes {
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
-    // The label `optional` turns on presence tracking only in proto3. Elsewhere the `field_presence` feature decides,
-    // because compiled descriptors of editions label every singular field `optional`.
+    // The label `optional` turns on presence tracking only in proto3. It is ignored in other files, because compiled
+    // descriptors of Protobuf editions put it on every singular field. Those files use the `field_presence` feature
+    // instead.
     const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,
@@ -302,7 +303,7 @@ function qualifyMessages(types: ProtoFile['types'], scopeName: string): readonly
   );
 }
 
-/** Lists all messages of a file, including nested ones. */
+/** Lists a file's top-level and nested messages, without proto2 groups. */
 function messagesOf(file: ProtoFile): readonly QualifiedMessage[] {
   return rootsOf(file).flatMap(withNested);
 }

@@ -1,5 +1,5 @@
-// Resolves the Protobuf features that determine how a field is encoded, such as field presence. A file with an edition
-// sets them through options. In proto2 and proto3 they have fixed values. Pure.
+// Resolves the Protobuf features that determine how a field is encoded, such as field presence. The defaults depend on
+// the file's syntax (proto2, proto3 or an edition), and options can override them. Pure.
 
 import { optionText, type ProtoFile, type ProtoOption } from './proto-file.ts';
 

@@ -45,8 +45,8 @@ export class ProtoNameResolver {
   }
 
   /**
-   * Resolves a type name as protoc does: first in `scope` (such as `package.Message`), then in each enclosing scope.
-   * Returns null if the name is not found.
+   * Resolves a type name, first in `scope` (such as `package.Message`) and then in each enclosing scope. A name with a
+   * leading dot is absolute. Returns null if the name is not found.
    */
   find(name: string, scope: string): NamedType | null {
     if (name.startsWith('.')) return this.#get(name.slice(1));

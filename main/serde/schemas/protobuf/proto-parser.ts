@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // `isOneOfMany` is false only when the schema registry parses a file. Like Confluent's registry, it rejects
-          // editions. Schemas for decoding and encoding messages may use them.
+          // Reject editions when the schema registry parses a file, as Confluent's registry does. The registry is the
+          // only caller that leaves `isOneOfMany` false. Schemas for decoding and encoding messages may use editions.
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

@@ -51,10 +51,11 @@ export class ProtoReader {
   }
 
   /**
-   * Decodes a message's fields up to the end of the input. If the message is a proto2 group, `group` is its field
-   * number, and decoding stops at the group's end tag. `earlier` is the value of an earlier occurrence of the same
-   * field, into which Protobuf merges this one. Well-known types are replaced instead, because their earlier value has
-   * already been converted to its JSON form.
+   * Decodes a message's fields up to the end of the input. For a proto2 group, pass its field number as `group`, and
+   * decoding stops at the group's end tag.
+   *
+   * If a singular message field occurs twice, Protobuf merges the occurrences, so `earlier` holds the value decoded so
+   * far. Values that were already converted to another form, such as a Timestamp, are replaced instead of merged.
    */
   #message(reader: ByteReader, type: MessageType, group: number | null = null, earlier?: unknown): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
@@ -93,8 +94,8 @@ export class ProtoReader {
   }
 
   /**
-   * Decodes one value of a field. Any message field may be encoded as a group, because the schemas that Python clients
-   * register do not distinguish groups from messages.
+   * Decodes one value of a field. Group encoding is accepted for any message field, because the schemas that Python
+   * clients register do not distinguish groups from messages.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
     if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number, earlier);
@@ -166,8 +167,8 @@ export class ProtoReader {
   }
 
   /**
-   * Converts a well-known message, such as a Timestamp or Struct, to its special JSON form. Other messages are returned
-   * unchanged.
+   * Converts well-known messages such as Timestamp and Struct to their special JSON form. Other messages, including
+   * FieldMask, are returned unchanged.
    */
   #toJsonForm(name: string, fields: DecodedObject): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;

@@ -50,7 +50,7 @@ test.each([
   ['bytes are Base64, or hex', 'bytes a = 1; bytes b = 2;', '{"a":"_w==","b":"0xff"}', '0a01ff1201ff'],
   ['enums by name or number', 'enum E { Z = 0; A = 1; } E a = 1; E b = 2;', '{"a":"A","b":7}', '08011007'],
   ['a map', 'map<int32, string> m = 1;', '{"m":{"7":"x"}}', '0a050807120178'],
-])('encoding: %s', (_name, fields, json, hex) => {
+])('encodes JSON as the expected bytes (%s)', (_name, fields, json, hex) => {
   expect(hexOf(fields, json)).toBe(hex);
 });
 
@@ -93,7 +93,7 @@ test('converts FieldMask paths from JSON names to field names', () => {
   );
 });
 
-test('in proto2, rejects a missing required field and writes fields that are set to their default', () => {
+test('in proto2, rejects a missing required field, and writes a field even if it has its default value', () => {
   const text = 'message M { required int32 n = 1; optional bool b = 2; repeated int32 r = 3; }';
   expect(() => write(text, '{}')).toThrow('n: this field is required');
   expect(Buffer.from(write(text, '{"n":0,"b":false,"r":[1]}')).toString('hex')).toBe('080010001801');
@@ -119,7 +119,7 @@ test('decodes an unknown proto2 group by field number, and rejects a group witho
   expect(() => read('1b080524')).toThrow('wire type 4');
 });
 
-test('with isMainFirst, uses the first file as the main file even if a later file is unused', () => {
+test('with isMainFirst, treats the first file as the main file even if it does not use the second file', () => {
   const other = 'syntax = "proto3"; package b; message Unused { string s = 1; }';
   const types = new ProtoMessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
     isMainFirst: true,

@@ -67,8 +67,8 @@ class ProtoWriter {
         if (one !== undefined) this.#field(out, field, one.value);
         else if (field.isRequired) this.#tracker.fail('this field is required');
       };
-      // For a well-known type, leave the field name out of the error path. The user wrote a single value such as
-      // "1.5s", and never saw the fields `seconds` and `nanos`.
+      // Leave the field name out of the error path if the value was given in a short form. The user wrote a single
+      // value such as "1.5s", and never saw the fields `seconds` and `nanos`.
       if (wellKnown === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }

@@ -115,7 +115,7 @@ describe('SaslAuthenticator states', () => {
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
-  it('allows ApiVersions to be retried after an unsupported version, but not after a successful request', () => {
+  it('allows a second ApiVersions request only if the first had an unsupported version', () => {
     const client = new Client();
     const future = Buffer.concat(encodeRequest(apiVersionsApi, 4, { correlationId: 7, clientId: 'c' }, {}).chunks);
     future.writeInt16BE(99, 6);
@@ -132,7 +132,7 @@ describe('SaslAuthenticator states', () => {
     expect(new Client().bare('GET / HTTP/1.1\r\n')).toEqual(refused(false));
   });
 
-  it('responds with ILLEGAL_SASL_STATE to a Heartbeat during the login, and sends no response to Metadata version 12', () => {
+  it('during the login, rejects a Heartbeat with ILLEGAL_SASL_STATE and a Metadata v12 request without a response', () => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.heartbeat();
@@ -202,7 +202,7 @@ describe('SCRAM', () => {
     expect(client.source.principal).toBe('User:user');
   });
 
-  it('authenticates a delegation token as its owner, with a session that ends when the token expires', () => {
+  it("logs a delegation token in as the token's owner, and ends the session when the token expires", () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const bare = 'n=token,r=rOprNGfwEbeRWgbNEkqO,tokenauth=true';

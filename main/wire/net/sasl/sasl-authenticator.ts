@@ -180,7 +180,10 @@ export class SaslAuthenticator implements Authenticator {
     return step;
   }
 
-  /** Completes the login and returns the session lifetime to report to the client. Zero means unlimited. */
+  /**
+   * Completes the login and returns the session lifetime in milliseconds, to be reported to the client. It is 0 for a
+   * session that never expires.
+   */
   #finish(
     user: string,
     { endsMs, isByToken = false }: SaslStep,

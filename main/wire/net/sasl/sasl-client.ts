@@ -26,13 +26,16 @@ export type PasswordCredentials = {
 export type BearerToken = {
   readonly value: string;
   readonly extensions: Readonly<Record<string, string>>;
-  /** Called when the server rejects the token. Returns true if another attempt, with a new token, may succeed. */
+  /**
+   * Called when a login with this token fails for a reason other than rate limiting. Returns true if another attempt,
+   * with a new token, may succeed.
+   */
   readonly discard?: () => boolean;
 };
 
 export type TokenCredentials = {
   readonly mechanism: 'OAUTHBEARER';
-  /** The user name that the client believes the token to represent. */
+  /** The user name that the token is expected to authenticate. */
   readonly user: string;
   /** Returns a currently valid token. Throws LoginError. */
   token(): Promise<BearerToken>;

@@ -4,7 +4,8 @@
 export type SaslMechanism = {
   readonly name: string;
   /**
-   * `connections.max.reauth.ms`: how long a session lasts before the client must re-authenticate. Zero means unlimited.
+   * `connections.max.reauth.ms`: the longest that a session lasts before the client must re-authenticate. Zero means no
+   * limit. A session also ends when its credential expires.
    */
   readonly sessionMsMax: number;
   begin(): SaslExchange;

@@ -39,7 +39,7 @@ describe('readUnsecuredToken', () => {
     [`${token()}c2ln`, /must not contain a digital signature/],
     ['a.b', /three parts/],
     ['x.y.', /malformed JSON/],
-  ])('rejects %s', (text, message) => {
+  ])('rejects the invalid token %s', (text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 

@@ -13,7 +13,10 @@ import {
   type ResponseOf,
 } from '../schema.ts';
 
-/** The timestamps that have a special meaning in ListOffsets. */
+/**
+ * Special ListOffsets timestamps that select an offset by its role instead of by time. Kafka defines further ones for
+ * tiered storage.
+ */
 export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
 
 export const listOffsetsApi = api({

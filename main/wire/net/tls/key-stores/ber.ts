@@ -12,7 +12,10 @@ const depthMax = 50;
 
 type Read = { readonly der: Buffer; readonly end: number };
 
-/** Converts a sequence of BER elements to DER. Throws DerError. */
+/**
+ * Converts a sequence of BER elements to a form that `parseDerElements` can read. The result is not strict DER, because
+ * lengths may not be minimally encoded. Throws DerError.
+ */
 export function berToDer(ber: Buffer): Buffer {
   return elements(ber, 0, ber.length, 0).der;
 }

@@ -40,7 +40,7 @@ describe('listTrustedCertificates', () => {
     expect(listTrustedCertificates(open('trust.p12', null))).toEqual([]);
   });
 
-  it('finds no trusted certificates in a store made by OpenSSL, like Java', () => {
+  it('like Java, finds no trusted certificates in a trust store created by OpenSSL', () => {
     expect(listTrustedCertificates(open('trust-openssl.p12'))).toEqual([]);
   });
 });

@@ -151,7 +151,7 @@ export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
   return digest;
 }
 
-/** Reads a DER INTEGER of one to six bytes. Returns 0 for any other length. */
+/** Reads a DER INTEGER of one to six bytes as an unsigned number. Returns 0 for any other length. */
 export function readDerInteger({ content }: DerElement): number {
   return content.length > 0 && content.length <= 6 ? content.readUIntBE(0, content.length) : 0;
 }

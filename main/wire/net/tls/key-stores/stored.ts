@@ -9,7 +9,7 @@ export type StoredKey = {
 
 export type KeyStore = {
   readonly keys: readonly StoredKey[];
-  /** The DER-encoded trusted certificates, which have no key. */
+  /** The DER-encoded certificates that the store marks as trusted. */
   readonly trusted: readonly Buffer[];
 };
 
