@@ -1,4 +1,4 @@
-<!-- Exports messages to a file: the selected ones, the visible ones, all matches, or a range of offsets. -->
+<!-- Exports messages to a file: the selected ones, those loaded in the list, all matches, or a range of offsets. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';

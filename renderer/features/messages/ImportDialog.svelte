@@ -1,6 +1,6 @@
 <!--
-  Imports records from a file or pasted text into a topic. Shows a preview and resolves ambiguities before writing, and
-  shows the result of each record afterwards.
+  Imports records from a file or pasted text into a topic. Before writing, it shows a preview and asks about an
+  ambiguous format. Afterwards it shows the results of the previewed records and the errors of rejected ones.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
@@ -87,8 +87,8 @@
   }
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
-    // The user's answers to the questions about the file's format may still resolve this error, so do not highlight it
-    // yet.
+    // Do not highlight a parse error while questions about the file's format are open, because the user's answers may
+    // fix it.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);

@@ -138,7 +138,7 @@
   $effect(() => {
     void [serializedQuery, reloadCount];
     const requested = untrack(() => feedQuery);
-    // Debounce typing, but apply other changes immediately.
+    // Debounce changes to the search text, but apply other changes immediately.
     const typing = untrack(() => feed.question !== null && feed.question.text !== requested.text);
     const timer = setTimeout(
       () =>
@@ -163,8 +163,8 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of new offsets after the last one read. It is counted only while a live view is paused, or once a
-  // read_uncommitted view has reached its end. For read_committed, those offsets may belong to open transactions.
+  // The number of offsets after the last one read, for a paused live view or a finished read. A finished read_committed
+  // read reports 0, because the remaining offsets may belong to open transactions.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
@@ -189,7 +189,7 @@
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // Clear the selection when the topic or a decoder changes, so that it holds no outdated messages.
+    // Clear the selection when the topic or a decoder changes, because the selected messages would be outdated.
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });

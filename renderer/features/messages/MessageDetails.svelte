@@ -41,7 +41,10 @@
    * message to the next.
    */
   const coloredTokensMax = 2_000;
-  /** A message whose key and value together exceed this many bytes is loaded only when the user clicks "Load all". */
+  /**
+   * A truncated message of up to this size (key plus value) is loaded in full automatically. For a larger one, the user
+   * must click "Load all".
+   */
   const autoLoadBytesMax = 1024 * 1024;
   const full = new RequestState<MessageView>();
   const shown = $derived(full.value ?? message);
@@ -54,9 +57,9 @@
   const bytes = $derived(part === null ? new Uint8Array() : decodeBase64(part));
   const cut = $derived(bytes.length < partBytes);
   const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
-  /** Control records have no decoded text, so they are shown as hex. */
+  /** Fall back to hex if there is no decoded text. */
   const rawText = $derived(decoded?.text ?? encodeHex(bytes));
-  /** Formatting is for display only. Copy and filters use the raw text. */
+  /** Only the display is pretty-printed. The Copy button uses the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');
   const text = $derived(isPretty && decoded ? indentJson(decodedDisplayText(decoded), textShownMax) : rawText);
   const isLong = $derived(text.length > textShownMax);

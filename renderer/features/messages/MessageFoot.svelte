@@ -12,7 +12,7 @@
     live: boolean;
     searching: boolean;
     waiting: number;
-    /** The number of older offsets that the "Newest" view does not show. Null for other start positions. */
+    /** The approximate number of older records that the "Newest" view does not show. Null for other start positions. */
     older: number | null;
     onolder: (() => void) | undefined;
     onagain: () => void;
@@ -27,15 +27,15 @@
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
   /**
-   * The partitions' offset ranges as they were at the time of the read. Newer offsets are counted on the Refresh button
-   * instead.
+   * The partitions' offset ranges as they were at the time of the read. Offsets written since then are left out,
+   * because the Refresh button shows their count.
    */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;
     const ends = new Map(feed.positions.map(({ partition, offset }) => [partition, offset]));
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
-  /** True until the first records have been scanned. The footer then shows only "Reading…". */
+  /** True while a non-live read has not scanned any records yet. The footer then shows "Reading…" instead of counts. */
   const isAwaitingFirstResponse = $derived(feed.loading && !live && feed.scanned === 0);
   /**
    * True if the read failed and the list is empty. The footer then hides its counts, which may be from an earlier read.

@@ -21,10 +21,7 @@
     onoldest: () => void;
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
-  /**
-   * Whether to show the "From the oldest" button. A backward search does not need it, because it offers "Search further
-   * back" for as long as older offsets remain.
-   */
+  /** Whether to show the "From the oldest" button. A search from "Newest" offers "Search further back" instead. */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const unsearchedText = $derived.by(() => {
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;

@@ -70,7 +70,7 @@
     });
   });
 
-  /** The schema is left out, because the dialog preselects it without any input from the user. */
+  /** The fields that count as a user's edit. The schema does not count, because the dialog may preselect it. */
   const editedFields = ({ text, isNull, encoder }: PartDraft) => [text, isNull, encoder];
   const content = $derived(
     JSON.stringify([
@@ -80,7 +80,9 @@
       form.headers.map(({ key, value }) => [key, editedFields(value)]),
     ]),
   );
-  /** The form's content when it was opened or last sent. Once the content differs, the form is kept as a draft. */
+  /**
+   * The form's content when it was opened or last sent. If the user changes it, the form is saved as the topic's draft.
+   */
   let baselineContent = '';
   $effect(() => {
     if (open && content !== baselineContent) getTopicDraftAndScroll(screen, topic).draft = form;
@@ -90,8 +92,8 @@
   /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry?: () => unknown } | null>(null);
   /**
-   * The state of the request for the registry's subjects. `unknown` means that it failed, so the topic may have
-   * schemas.
+   * The state of the request for the registry's subjects. `unknown` means that the request failed, so it is not known
+   * whether the topic has schemas.
    */
   let lookup = $state<'done' | 'running' | 'unknown'>('done');
   let chosePlain = $state({ key: false, value: false });
@@ -145,8 +147,8 @@
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      // Keep the error during the initial lookup, which loads two schemas. Otherwise a success for the value would hide
-      // a failure for the key.
+      // Do not clear an earlier error while the key and value schemas are being preselected. Otherwise a success for
+      // the value would hide a failure for the key.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);
@@ -179,7 +181,10 @@
 
   const isMissingJson = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
-  /** Returns the error from encoding a key, value or header value, or null if there is none. */
+  /**
+   * Returns the error from encoding a key, value or header value, or null. A schema's JSON that has not been typed yet
+   * is not reported as an error.
+   */
   function problemOf(part: PartDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isMissingJson(part)) return null;
     try {

@@ -1,6 +1,6 @@
 <!--
-  Shows notices about a read: offset gaps, quota throttling, filter errors and records that could not be decoded. After
-  a failed schema lookup, it polls until the registry responds and then reloads the list.
+  Shows notices about a read: offset gaps, quota throttling, filter errors and records that could not be decoded. If a
+  schema lookup failed in a non-live view, it polls until the lookup succeeds and then reloads the list.
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';

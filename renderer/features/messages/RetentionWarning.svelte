@@ -9,7 +9,7 @@
 
   type Props = {
     topic: string;
-    /** The oldest timestamp of the records to write, or null if they are written with the current time. */
+    /** The oldest timestamp of the records to write, or null if they have no timestamps of their own. */
     oldestTimestamp: number | null;
     /** The connection to the topic's cluster, if that is not the displayed cluster. */
     other?: Pick<Bridge, 'request'> | null;

@@ -1,6 +1,6 @@
 <!--
-  Asks for confirmation before a form writes records that have no schema id to a topic with a registered schema. It
-  also asks if the registry cannot be checked.
+  Asks for confirmation before a form writes records without a schema id to a topic that has a registered schema. It
+  also asks for confirmation when the request to the registry fails.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

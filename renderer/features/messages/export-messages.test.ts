@@ -66,7 +66,7 @@ test('JSON and CSV exports keep numbers, key order, repeated headers and nulls e
   );
 });
 
-test('a raw export has only the values, while JSON and CSV exports also include decoded keys', async () => {
+test('a raw export contains only the values, while JSON and CSV exports also contain the decoded keys', async () => {
   expect(await file('raw', [message])).toBe('{"b":1.10,"a":1669859068457630241}\n');
   const long = { ...message, headers: [], key: encodeBase64(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
   const asLong = withKey(long, { text: '42', kind: 'int64' });

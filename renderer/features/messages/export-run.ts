@@ -32,7 +32,7 @@ export type ExportProgress = {
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: readonly UndecodedCountByReason[];
-  /** The number of exported records whose key or value was decoded with a guessed format. */
+  /** The number of exported records whose key or value was decoded to JSON with a guessed format. */
   readonly guessed: number;
   readonly obstacles: ReadWarnings;
 };
@@ -57,7 +57,7 @@ type ExportBatch = {
  * is saved.
  */
 export const exportBytesMax = 2 * 1024 * 1024 * 1024;
-/** Data is moved into Blobs of this size, which the browser can spill to disk. */
+/** Once more than this many bytes are buffered, they are moved into a Blob, which the browser can spill to disk. */
 const pieceBytes = 32 * 1024 * 1024;
 const scanMax = 20_000;
 

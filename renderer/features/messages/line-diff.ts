@@ -16,7 +16,7 @@ export type LineDiffResult = {
  * quadratic memory.
  */
 export const comparedLinesMax = 1_000;
-/** The number of context lines around the differences. */
+/** The maximum number of equal lines shown before the first difference and after the last one. */
 const contextLinesMax = 100;
 
 export function diffLines(left: string, right: string): LineDiffResult {

@@ -45,7 +45,10 @@ export type FeedQuery = {
   readonly decoders: DecoderChoices;
 };
 
-/** The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. */
+/**
+ * The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. The "Newest" and "Per
+ * key" views use the same limit.
+ */
 export const messagesKeptMax = 5_000;
 const pageSize = 200;
 const scanMax = 20_000;
@@ -58,7 +61,7 @@ export class MessageFeed {
   messages = $state.raw<readonly MessageView[]>([]);
   bounds = $state.raw<readonly PartitionBounds[]>([]);
   positions = $state.raw<readonly PartitionOffset[]>([]);
-  /** The lowest offset that was read in each partition. */
+  /** The offset at which the scanned range starts in each partition. */
   started = $state.raw<readonly PartitionOffset[]>([]);
   refusal = $state.raw<ErrorResponse | null>(null);
   /** Partitions whose leaders did not respond. */
@@ -70,7 +73,7 @@ export class MessageFeed {
   failedReason = $state<string | undefined>(undefined);
   obstacles = $state.raw<ReadWarnings>(noReadWarnings);
   undecoded = $state.raw<readonly UndecodedCountByReason[]>([]);
-  /** Whether the user cancelled the read. */
+  /** Whether `stop` interrupted a read in progress. */
   stopped = $state(false);
   /** The number of matches that the "Newest" view read but does not show, because it already has enough newer ones. */
   older = $state(0);
@@ -89,7 +92,7 @@ export class MessageFeed {
   #until: readonly PartitionOffset[] = [];
   /** The result of the last backward search, kept so that "Search further back" can continue from it. */
   #newestState: NewestMessagesState | null = null;
-  /** Whether `messages` came from the cache. The first response replaces them. */
+  /** Whether `messages` came from the cache and has yet to be replaced with a fresh result. */
   #isFromCache = false;
 
   constructor(bridge: Bridge, responses: ResponseCache) {
@@ -111,8 +114,9 @@ export class MessageFeed {
   }
 
   /**
-   * Runs a query. A search that only extends the previous one further back continues where that one ended. A forward
-   * read keeps loading pages until it has passed the `wanted` offsets.
+   * Runs a query. If it repeats the previous search with a longer range, only the additional offsets are scanned.
+   * `wanted` lists positions to restore, such as the selected message: a forward read loads further pages to reach
+   * them.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
@@ -265,8 +269,8 @@ export class MessageFeed {
   }
 
   /**
-   * Reads further pages until it has passed the given offset. This restores the selection and scroll position when the
-   * user returns to the list.
+   * Reads further pages, up to about `messagesKeptMax` messages, to reach the given offset. This restores the selection
+   * and scroll position when the user returns to the list.
    */
   async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
     const number = this.#generation;
@@ -307,7 +311,8 @@ export class MessageFeed {
   }
 
   /**
-   * Retries the partitions whose leaders did not respond. Those that respond now are followed from their current end.
+   * Requests start positions again for the partitions whose leaders did not respond, and adds those that respond now to
+   * the live view.
    */
   async #retryLeaderlessPartitions(number: number): Promise<void> {
     const { question } = this;

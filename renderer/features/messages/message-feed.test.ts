@@ -139,7 +139,7 @@ test('a forward read continues until it includes the selected message', async ()
 });
 
 test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'latest' }])(
-  'reports gaps and throttles when the start position is $kind',
+  'reports offset gaps and quota throttling when the start position is $kind',
   async (from) => {
     const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
     const { bridge } = topicOf(['a'], { gaps, throttledMs: 3000 });

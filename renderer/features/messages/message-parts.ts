@@ -1,5 +1,5 @@
-// Formats a message's key, value and headers for display. The display text is lossy, so code that exports or produces a
-// message must use `messageToRecord` instead. Pure.
+// Helpers that format a message for display, and `messageToRecord`, which returns its raw bytes. The display text is
+// lossy, so code that exports or produces a message must use the raw bytes.
 
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
@@ -13,7 +13,7 @@ import { formatDateTime } from '../../text/date-time.ts';
 export type KeyOrValue = 'key' | 'value';
 
 /**
- * Converts a message from the list to a record with raw bytes. The bytes are truncated unless `message.isWhole` is
+ * Converts a message from the list to a record with raw bytes. The bytes may be truncated unless `message.isWhole` is
  * true.
  */
 export function messageToRecord(message: MessageView): RecordWithPosition {

@@ -28,7 +28,7 @@ export type NewestMessagesState = {
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
-  /** The lowest scanned offset of each partition. All later offsets have been scanned too. */
+  /** The offset at which the completely scanned range starts in each partition. The range extends to `ends`. */
   readonly started: readonly PartitionOffset[];
   readonly ends: readonly PartitionOffset[];
   readonly problems: Read['problems'];
@@ -39,7 +39,7 @@ export type NewestMessagesState = {
   readonly undecoded: Read['undecoded'];
   readonly obstacles: ReadWarnings;
   readonly isDone: boolean;
-  /** The number of offsets scanned so far, counted back from the log end. */
+  /** The size of the range requested so far, in offsets counted back from the log end. */
   readonly back: number;
 };
 

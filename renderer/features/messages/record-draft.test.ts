@@ -4,7 +4,7 @@ import { encodePartDraft, createPartDraftFromBytes, emptyPart, isTooLargeToEdit 
 
 const text = encodeUtf8;
 
-test('sends unedited bytes unchanged, however the form displays them', () => {
+test('an unedited key or value keeps its original bytes, regardless of how the form displays it', () => {
   const long = new Uint8Array(818 * 1024).fill(120);
   const cases = [
     text(''),

@@ -32,8 +32,8 @@ export type HeaderDraft = {
   key: string;
   value: PartDraft;
   /**
-   * Set if this header carries the schema id of the key or of the value. Such a header is regenerated when the record
-   * is sent.
+   * Set if this header identifies the schema that the key or the value was decoded with. Such a header is regenerated
+   * when the record is sent.
    */
   names?: 'key' | 'value';
 };

@@ -75,8 +75,8 @@ function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionO
 }
 
 /**
- * Throws if a masking path matches no field in any of the messages. Without this check, a misspelled path would send
- * the intended field unmasked.
+ * In the "Mask these fields" mode, throws if a path matches no field in any of the messages. Without this check, a
+ * misspelled path would send the intended field unmasked.
  */
 async function requireMatchingPaths(
   batches: PartitionOffset[][],

@@ -34,14 +34,14 @@ import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
 /**
- * The maximum number of commands of one kind, such as "Open topic". The user finds other topics and groups by typing
- * their name.
+ * The maximum number of commands of one kind for topics, partitions or groups, such as "Open topic". The user finds the
+ * others by typing their name.
  */
 export const topicCommandsMax = 250;
 
 /**
- * Returns the palette's commands. `model` is null for a stopped cluster, which omits the commands that need a running
- * one. `named` is `model` with only the topics and groups that match the typed text.
+ * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
+ * cluster are omitted. `named` is `model` narrowed by `filterModelByName`.
  */
 export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly PaletteCommand[] {
   const everywhere = [

@@ -11,8 +11,8 @@ import type { PaletteCommand } from './command.ts';
 const termsMax = 4;
 
 /**
- * Returns the help command, plus the lessons and glossary terms that match the typed words. They are not listed by
- * default, because they would bury the other commands.
+ * Returns the help command, plus lessons and glossary terms that match the typed words. Lessons and terms are not
+ * listed until the user types, because they would bury the other commands.
  */
 export function buildLearnCommands({ router, screen }: Page, typed: string): PaletteCommand[] {
   const help: PaletteCommand = {

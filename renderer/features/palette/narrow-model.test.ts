@@ -23,7 +23,7 @@ test('keeps all topics when no name is typed or the limit is not exceeded', () =
   expect(filterModelByName(model, 'zebra', 10)).toBe(model);
 });
 
-test('finds topics named "topic-7" and "messages", although those look like parts of a command', () => {
+test('finds topics named "topic-7" and "messages", although command labels contain the same words', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
     filterModelByName(buildClusterModel(testClusterView({ topics: many.map((name) => testTopic(name, 1)) })), typed, 2)

@@ -2,7 +2,7 @@
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-/** Words that belong to command labels and are therefore not treated as part of a name. */
+/** Words from command labels. They are ignored when matching names, unless the user typed nothing else. */
 const labelWords = new Set(
   'open topic messages of delete kill elect preferred leader reset offsets group move generate'.split(' '),
 );

@@ -12,7 +12,8 @@ const commands: readonly Pick<PaletteCommand, 'group' | 'label' | 'hint'>[] = [
 ];
 
 /**
- * Returns the labels in ranked order. The fuzzy matcher accepts everything, so it cannot hide a destructive command.
+ * Returns the labels in ranked order. The stub fuzzy matcher matches everything, so only `rankCommands` itself can
+ * filter out a destructive command.
  */
 const labelsFor = (typed: string): string[] =>
   rankCommands(commands, typed, () => 1).flatMap(([, found]) => found.map(({ label }) => label));
@@ -34,7 +35,7 @@ test.each([
   ['kill customer-911', 'Kill leader of customer-911'],
   ['delete', 'Delete…'],
   ['Delete…', 'Delete…'],
-])('typing "%s" selects the command "%s"', (typed, label) => {
+])('typing "%s" ranks the command "%s" first', (typed, label) => {
   expect(labelsFor(typed)[0]).toBe(label);
 });
 

@@ -4,8 +4,8 @@
 import { type PaletteCommand, commandGroups } from './command.ts';
 
 /**
- * A command is destructive if its label starts with one of these verbs. The label is used because commands generated
- * from a screen's buttons have no other metadata.
+ * A command whose label starts with one of these verbs is treated as destructive, and matches only if the user types
+ * the whole verb. The label is used because commands generated from a screen's buttons have no other metadata.
  */
 const destructiveVerbs: ReadonlySet<string> = new Set(
   'abort cancel close cut delete disconnect elect fail freeze kill move power remove restart slow stop'.split(' '),

@@ -1,4 +1,4 @@
-// Palette commands to switch to, start, stop, create, connect, import, clone and compare workspaces.
+// Palette commands for managing clusters (workspaces), for example to switch to, start, stop or create one.
 
 import Boxes from '@lucide/svelte/icons/boxes';
 import Cable from '@lucide/svelte/icons/cable';

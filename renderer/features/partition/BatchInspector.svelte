@@ -31,7 +31,7 @@
       });
   });
 
-  // The visible part of the batch. It switches to the records when the URL selects a record.
+  // The selected tab. It switches to the records when the URL selects a record.
   let shown = $state<'header' | 'records'>('header');
   $effect(() => {
     if (recordIndex !== null) shown = 'records';

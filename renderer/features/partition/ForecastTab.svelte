@@ -62,8 +62,8 @@
   };
   type Change = { readonly before: LogState; readonly after: LogState };
   /**
-   * The log's state at the last refresh. If the next refresh finds that compaction or retention has run, both states
-   * are kept in `cleaned` or `deleted`.
+   * The log's state at the last refresh. Comparing it with the next state shows whether compaction or retention has run
+   * in between.
    */
   let seen: LogState | null = null;
   let cleaned = $state.raw<Change | null>(null);
@@ -92,8 +92,7 @@
   $effect(() => {
     void place;
     [seen, cleaned, deleted] = [null, null, null];
-    // Do not track `view`. It is replaced on every cluster update, and each refresh makes the broker's log be scanned
-    // again.
+    // Do not track `view`. It is replaced on every cluster update, and each refresh scans the broker's log again.
     untrack(refresh);
   });
 

@@ -15,7 +15,7 @@
     indexes: SegmentOutputs['segment.indexes'] | null;
     batches: readonly BatchView[];
     selected: BatchView | null;
-    /** Offsets to mark with a line, such as the log start offset and the high watermark. */
+    /** Offsets to highlight with a vertical line, such as the log start offset and the high watermark. */
     marks: readonly { readonly label: string; readonly offset: number; readonly tone: string }[];
     /** Called when a batch or an index entry is clicked. */
     onpick: (pointer: { readonly offset: number; readonly position: number | null }) => void;
@@ -30,7 +30,7 @@
   const logHeight = 22;
   const indexY = 118;
   const height = 132;
-  /** Width in pixels that a mark's label needs. */
+  /** Width in pixels that the label of a highlighted offset needs. */
   const markRoom = 100;
   const inner = $derived(Math.max(1, width - left - right));
   const x = (share: number): number => left + share * inner;
@@ -66,7 +66,7 @@
       .filter((mark) => mark.offset >= segment.baseOffset && mark.offset <= endOffset)
       .map((mark) => ({ ...mark, at: x(offsetPositionFraction(mark.offset, entries, scale)) })),
   );
-  /** Merge the labels of marks that are too close together to be labeled separately. */
+  /** Merge the labels of highlighted offsets that are too close together to be labeled separately. */
   const markWords = $derived.by(() => {
     const words: { label: string; tone: string; at: number }[] = [];
     for (const { label, tone, at } of shownMarks.toSorted((a, b) => a.at - b.at)) {

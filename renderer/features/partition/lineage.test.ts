@@ -21,7 +21,7 @@ test('splits a log at leader epoch boundaries, clamped to its start and end offs
   expect(leaderEpochSpans(replica(1), 5, 9)).toEqual([{ epoch: -1, from: 5, to: 9 }]);
 });
 
-test('marks an epoch as diverged if its start offsets differ, ignoring replicas that lack the epoch', () => {
+test('marks an epoch as diverged if replicas report different start offsets, ignoring replicas that lack the epoch', () => {
   const rows = buildLeaderEpochRows([replica(1, [0, 0], [2, 40]), replica(2, [0, 0], [2, 44]), replica(3, [0, 0])]);
   expect(rows.map(({ epoch, disagrees }) => [epoch, disagrees])).toEqual([
     [2, true],

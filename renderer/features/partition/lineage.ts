@@ -8,7 +8,7 @@ export type EpochRow = {
   readonly epoch: number;
   /** The epoch's start offset per broker, or null for a replica that has no entry for the epoch. */
   readonly starts: ReadonlyMap<number, number | null>;
-  /** Whether replicas report different start offsets for the epoch, which means that their logs have diverged. */
+  /** Whether replicas report different start offsets for the epoch. The Replicas tab shows this as diverged logs. */
   readonly disagrees: boolean;
 };
 

@@ -60,7 +60,7 @@ test('deletes whole segments as long as the remaining size is at least retention
   expect(over('0')).toEqual([true, true, true]);
 });
 
-test('countSegmentOffsets returns null for a segment with records if the reported log end offset is outdated', () => {
+test('countSegmentOffsets returns null for a non-empty active segment if the log end offset is outdated', () => {
   expect(segments.map((one) => countSegmentOffsets(one, 40))).toEqual([10, 20, 10]);
   expect(segments.map((one) => countSegmentOffsets(one, 30))).toEqual([10, 20, null]);
   expect(segments.map((one) => countSegmentOffsets(one, 20))).toEqual([10, 20, null]);
@@ -74,7 +74,7 @@ test('the active segment rolls by time or by size, whichever comes first', () =>
   expect(forecastSegmentRoll(undefined, configs({}), 0, 1)).toBeNull();
 });
 
-test('computeDirtyRatio counts the closed segments from the cleaner checkpoint on as dirty', () => {
+test('computeDirtyRatio counts closed segments at or after the cleaner checkpoint as dirty', () => {
   expect(computeDirtyRatio(segments, null)).toBe(1);
   expect(computeDirtyRatio(segments, 10)).toBe(0.5);
   expect(computeDirtyRatio(segments, 30)).toBeNull();

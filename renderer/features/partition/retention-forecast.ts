@@ -6,7 +6,10 @@ import type { RetentionConfigs } from '../../../main/contract/retention-configs.
 
 export type SegmentRetention = {
   readonly segment: SegmentView;
-  /** The time at which the segment's newest record exceeds retention.ms, or null if the segment never expires. */
+  /**
+   * The time at which the segment's newest record exceeds retention.ms. Null if the segment is empty or the topic has
+   * no time-based retention.
+   */
   readonly expiresAtMs: number | null;
   /** Whether the next retention check will delete the segment because the log exceeds retention.bytes. */
   readonly isOverSize: boolean;
@@ -34,8 +37,8 @@ export function forecastRetention(
 }
 
 /**
- * Returns the number of offsets in a segment. Returns null for an active segment whose records are all newer than the
- * reported `endOffset`.
+ * Returns the number of offsets in a segment, or null if `endOffset` is too outdated to cover any of the active
+ * segment's records.
  */
 export function countSegmentOffsets(
   { baseOffset, nextBaseOffset, logBytes }: SegmentView,
@@ -76,7 +79,7 @@ export function forecastSegmentRoll(
   bytesPerSecond: number,
 ): SegmentRollForecast {
   if (active === undefined || active.firstTimestamp === null) return null;
-  // A time-based roll only happens when a record is appended, so it cannot be earlier than now.
+  // A segment that is already overdue rolls with the next append, so do not predict a time in the past.
   const byTime = configs.segmentMs < 0 ? Infinity : Math.max(nowMs, active.firstTimestamp + configs.segmentMs);
   const left = Math.max(0, configs.segmentBytes - active.logBytes);
   const bySize = bytesPerSecond > 0 ? nowMs + (left / bytesPerSecond) * 1000 : Infinity;

@@ -26,8 +26,8 @@ export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes
 }
 
 /**
- * Returns the lines for time index entries. Such an entry stores only an offset, so its file position is interpolated
- * from the offset index.
+ * Returns the lines for time index entries. Such an entry has no file position, so the position is interpolated from
+ * the offset index.
  */
 export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],

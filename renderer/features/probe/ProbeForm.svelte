@@ -1,6 +1,6 @@
 <!--
-  The form that starts a probe, which runs the user's program and injects a fault at each of its requests. It asks for
-  the command, the topics and the delivery guarantee to test.
+  The form that starts a probe, which runs the user's program and injects faults at its Kafka requests. The main inputs
+  are the command, the topics and the delivery guarantee to test.
 -->
 <script lang="ts">
   import * as v from 'valibot';

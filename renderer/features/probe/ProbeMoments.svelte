@@ -1,6 +1,6 @@
 <!--
-  Lists the Kafka requests that the tested program sends, each with the results of the faults injected at that request.
-  Each result links to its replay.
+  Lists the Kafka APIs at which faults were injected into the tested program, with the result of each fault. Each
+  result links to its replay.
 -->
 <script lang="ts">
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';

@@ -13,8 +13,8 @@
 
   const { probes, router } = getPage();
   /**
-   * The id of the probe that was running while this tab was open. Its report opens automatically if it ends without an
-   * error.
+   * The id of the probe that was running while this tab was open. Its report opens automatically when the probe runs to
+   * completion.
    */
   let watched = $state<string | null>(null);
   $effect(() => {

@@ -1,4 +1,4 @@
-// Delivery guarantee labels, outcome glyphs, and environment parsing for the probe form.
+// Labels and glyphs for the probe screens, and a parser for the probe form's `NAME=value` fields.
 
 import type { DeliveryGuarantee, ProbeOutcome } from '../../../main/contract/probe-views.ts';
 

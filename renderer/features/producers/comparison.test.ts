@@ -39,7 +39,7 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): PresetBench
   },
 });
 
-it('findBestPresets picks no winner if the presets tie or the row counts lost records', () => {
+it('findBestPresets picks no winner for a tie or for the lost records metric', () => {
   const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
@@ -48,7 +48,7 @@ it('findBestPresets picks no winner if the presets tie or the row counts lost re
   expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it('a noisy benchmark whose presets have overlapping results gets a warning and no winner', () => {
+it('a noisy benchmark with overlapping preset results gets a warning and no winner', () => {
   const [rate] = performanceMetricRows;
   const measured = (preset: string, ...rates: number[]): PresetBenchmarkResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -69,7 +69,7 @@ it('a leader kill test that loses a single record is reported as "lost"', () => 
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('an unsafe preset that passes the leader kill test is labeled "by chance"', () => {
+it('a leader kill test that an unsafe preset passes is reported as passed "by chance"', () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

@@ -149,7 +149,7 @@ export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenc
 
 /**
  * The largest acceptable spread of a preset's throughput across rounds, as a fraction of the median. A larger spread
- * means that the machine was too busy.
+ * suggests that the machine was too busy.
  */
 const spreadMax = 0.35;
 /**
@@ -170,8 +170,9 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
 }
 
 /**
- * Returns the presets with the best value in a row. A winner's worst round must beat every other preset's best round by
- * more than `winningMarginMin`. The set is empty if there is no such winner, if all presets tie, or if the row is not ranked.
+ * Returns the presets with the best value in a row. To win, their worst round must beat the best round of every
+ * remaining preset by more than `winningMarginMin`. The set is empty if there is no clear winner or the row is not
+ * ranked.
  */
 export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();

@@ -21,7 +21,8 @@
   const elections = $derived(groupEventsIntoElections(events));
   const chosenEpoch = $derived(router.query('epoch'));
   const inChosenEpoch = $derived(elections.filter((each) => String(each.epoch) === chosenEpoch));
-  // A failed pre-vote does not raise the epoch, so several elections can share one. `step` identifies one of them.
+  // A failed pre-vote does not raise the epoch, so several elections can have the same epoch. The URL's `step`
+  // parameter distinguishes them.
   const election = $derived(
     inChosenEpoch.find(({ steps }) => steps.some(({ id }) => id === router.query('step'))) ??
       inChosenEpoch[0] ??

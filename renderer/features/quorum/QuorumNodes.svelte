@@ -52,7 +52,7 @@
     }),
   );
   const longest = $derived(Math.max(1, ...quorum.nodes.map((node) => node.logEndOffset)));
-  /** The logs differ only in their last few records, so the bar shows just the last 60 offsets. */
+  /** The logs usually differ only in their last few records, so the bar shows just the last 60 offsets. */
   const barFrom = $derived(Math.max(0, longest - 60));
   const barPercent = (offset: number): number => (Math.max(0, offset - barFrom) / Math.max(1, longest - barFrom)) * 100;
 </script>

@@ -59,7 +59,7 @@ it('separates two elections after a quiet period', () => {
   ]);
 });
 
-it('a node that finds the existing leader again is not reported as electing a new one', () => {
+it('a node that rediscovers the existing leader does not count as a won election', () => {
   const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],

@@ -32,14 +32,14 @@ export type Election = {
   readonly epoch: number;
   readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
-  /** The previous leader, if it stayed the leader because the election had no winner. Otherwise null. */
+  /** The existing leader that a node went back to following, if the election had no winner. Otherwise null. */
   readonly kept: number | null;
   readonly beganMs: number;
   /** Time from the first step until a leader was elected, or null if none was. */
   readonly tookMs: number | null;
 };
 
-/** A gap this long between quorum events starts a new election. */
+/** A gap longer than this between quorum events always starts a new election. */
 const quietMs = 3000;
 
 /** Returns the elections in `events`, newest first. */
@@ -71,9 +71,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether the node follows a leader that already existed before this election. That is true for the epoch in which
-    // the election began, and for any epoch whose winner has been seen. A leader of any other epoch is new, and its
-    // election is missing from the journal.
+    // Whether the node follows an existing leader: the leader of the epoch in which this election began, or the winner
+    // of an earlier election. Any other leader is new, and the journal lacks its election.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;
@@ -83,8 +82,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
       current.wonMs = atMs;
     }
   }
-  // Drop the entries whose only steps are nodes becoming followers. A restarted node that follows the existing leader
-  // is not an election.
+  // Drop the groups whose only steps are nodes becoming followers, as happens after a restart. They are not elections.
   return elections
     .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {

@@ -1,4 +1,4 @@
-// Describes each metadata log record in one sentence.
+// Describes common metadata log records in one sentence each. Other records are shown by their type name.
 
 import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
 import { isrText, formatList, plural } from '../../text/format.ts';

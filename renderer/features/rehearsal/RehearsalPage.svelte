@@ -1,6 +1,6 @@
 <!--
   The page of the latest rehearsal, which reproduces an outage on a temporary clone of the cluster. It shows live
-  progress, and afterwards the results with and without the suggested fix.
+  progress and then the result. The user can repeat the rehearsal with the suggested fixes applied to the clone.
 -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';

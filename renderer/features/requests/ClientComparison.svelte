@@ -50,13 +50,13 @@
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
   /**
-   * The end of the analyzed time range. It lags the current time, because brokers report requests with a delay. It is
-   * rounded down to `pushMs`, because every change causes all requests to be analyzed again.
+   * The latest time that is analyzed. It lags the current time, because brokers report requests with a delay. It
+   * advances in steps of `pushMs`, because every change causes all requests to be analyzed again.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));
   const outages = $derived(own.map((each) => findOutage(each, fromMs, nowMs)));
-  /** The time range runs until shortly after both clients have recovered. */
+  /** The displayed time range. For a selected fault, it ends shortly after both clients have recovered. */
   const span = $derived.by(() => {
     const ends = outages.map((outage) => (outage === null ? fromMs : (outage.toMs ?? nowMs)));
     const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);

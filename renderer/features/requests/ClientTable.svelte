@@ -1,6 +1,4 @@
-<!--
-  The table of connected clients, with their connections and request rates. Selecting a client filters the requests.
--->
+<!-- The table of clients, with their connections and request rates. Selecting a client filters the requests. -->
 <script lang="ts">
   import type { ClientView } from '../../../main/contract/request-views.ts';
   import { formatByteRate, formatCount, formatDuration, formatRate, unknown } from '../../text/format.ts';

@@ -25,7 +25,7 @@
 
   const openedMs = cluster.engineNowMs;
   const sentencesMax = 4;
-  /** How long after a message is released or dropped events are still listed as its consequences. */
+  /** Events that occur within this time after a message is released or dropped are still listed as its consequences. */
   const aftermathMs = 10_000;
 
   const holds = $derived(
@@ -50,7 +50,10 @@
   const brokerId = $derived(shown?.fault.brokerId ?? null);
 
   const message = new RequestState<Message | null>();
-  /** The hold that `message` belongs to. A hold that ends before it is displayed is never requested. */
+  /**
+   * The id of the hold whose message was last requested. A message can be loaded only while it is held, so its fields
+   * are unavailable if the hold ended before it was displayed.
+   */
   let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();
   $effect(() => {
@@ -94,7 +97,7 @@
           })
           .slice(-sentencesMax),
   );
-  /** A summary of the latest requests that the held message's client has sent since then. */
+  /** A summary of the latest requests that the same client has sent since the message was held. */
   const requested = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;

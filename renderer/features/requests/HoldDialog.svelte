@@ -18,8 +18,8 @@
     clients: readonly ClientView[];
     requests: readonly RequestView[];
     /**
-     * The preselected sender and receiver as `from:to`, such as `2:1`, `clients:1` or `1:clients`. Any other value
-     * preselects "any client".
+     * The preselected sender and receiver as `from:to`, such as `2:1`, `clients:1` or `1:clients`. The sender defaults
+     * to "any client".
      */
     link: string;
     onclose: () => void;
@@ -38,8 +38,8 @@
   /** The sender: `clients`, a broker id, or `client ` followed by a client id. */
   let from = $state(isToClients || !/^\d+$/.test(source) ? 'clients' : source);
   /**
-   * The id of the receiving broker, or 0 if none is chosen yet. It is then set to the broker that last received a
-   * matching request.
+   * The id of the receiving broker, or 0 if none is chosen yet. It defaults to the broker that last received a matching
+   * client request.
    */
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');

@@ -1,4 +1,7 @@
-<!-- A virtualized tree of a message's fields. Hovering over a field or selecting it highlights its bytes. -->
+<!--
+  A virtualized tree of a protocol message's fields. It passes the field under the pointer or keyboard cursor to
+  `onpoint`, so that the parent can highlight its bytes.
+-->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';

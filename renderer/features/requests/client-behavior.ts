@@ -40,8 +40,9 @@ export type ClientBehavior = {
   /** Time from the end of a failed attempt to its retry, or null if nothing was retried. */
   readonly pauseMs: { readonly median: number; readonly max: number } | null;
   /**
-   * The total time that the client had stale metadata, or null if it never did. Each period runs from a lost request or
-   * an error that requires a metadata refresh until the next successful response.
+   * The total time that the client had stale metadata, or null if it never did. A period starts with a lost request or
+   * an error that requires a metadata refresh. It ends with the next successful Metadata request or request of the
+   * client's main API.
    */
   readonly staleMs: number | null;
   /**
@@ -60,8 +61,8 @@ export const recoveryStepsMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
 const timelineSlots = 400;
 /**
- * The minimum gap between successful requests that counts as an outage. The gap must also be at least
- * `silencePausesMin` times the median gap.
+ * The minimum gap between successful requests that counts as an outage even without errors. The gap must also be at
+ * least `silencePausesMin` times the median gap.
  */
 const silenceMsMin = 250;
 const silencePausesMin = 4;
@@ -156,7 +157,7 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // A success of the client's main API (Produce or Fetch) also ends the stale period. A client can learn the new
+    // A success of the client's main API, such as Produce, also ends the stale period. A client can learn the new
     // leader without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;

@@ -4,7 +4,7 @@ import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
 export type HeldMessageEffect = {
   readonly says: string;
-  /** The broker config that limits the sender's wait, or null if no broker config does. */
+  /** The broker config whose timeout is shown as a countdown while the message is held, or null if there is none. */
   readonly limit: string | null;
 };
 

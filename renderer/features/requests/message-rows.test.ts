@@ -11,7 +11,7 @@ const field = (name: string, ...fields: MessageField[]): MessageField => ({
   fields,
 });
 
-test('expands short lists and collapses long ones by default, and toggles both', () => {
+test('expands short lists and collapses long ones by default, and toggling reverses the default', () => {
   const many = Array.from({ length: 50 }, (_, index) => field(`${index}`));
   const tree = [field('topics', field('0', field('name'))), field('partitions', ...many)];
   const paths = (turned: string[]) => buildFieldRows(tree, new Set(turned)).map(({ path }) => path);

@@ -84,8 +84,8 @@ function mergeRequests(
   for (const request of arrived) {
     if (request.id > clearedTo && request.wallMs >= oldest) newer.set(request.id, request);
   }
-  // Look up the known requests in a map of the new ones, which is cheaper than indexing the known ones. Hundreds arrive
-  // five times per second, but thousands are known.
+  // Index the new requests instead of the known ones. This runs five times per second, and there are far fewer new
+  // requests (hundreds) than known ones (thousands).
   const merged = known.map((request) => {
     const now = newer.get(request.id) ?? request;
     newer.delete(request.id);

@@ -11,8 +11,8 @@
 
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
   /**
-   * `level` is the effective compatibility level, or null if the registry does not reveal it. `own` holds the subject's
-   * own settings, and is undefined until they are loaded.
+   * `level` is the effective compatibility level, or null if it is unknown. `own` holds the settings of the subject
+   * itself, once they are loaded.
    */
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
@@ -32,8 +32,8 @@
   }
 
   /**
-   * Sets the compatibility level. The success notice offers an undo, because one arrow key press in the select is
-   * enough to change the level by accident.
+   * Sets the compatibility level. If the previous level is known, the success notice offers an undo, because one arrow
+   * key press in the select is enough to change the level by accident.
    */
   async function set(chosen: string, before: string): Promise<boolean> {
     const named = compatibilityLevels.find((each) => each === chosen) ?? null;

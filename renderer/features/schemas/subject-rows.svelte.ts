@@ -30,8 +30,8 @@ export class SubjectRows {
   }
 
   /**
-   * Reloads the details of the visible subjects, since their settings may have changed. The cached details stay visible
-   * until the response arrives.
+   * Reloads the lazily loaded details, starting with the visible rows, since the settings may have changed. The cached
+   * details are shown until the response arrives.
    */
   forget(): void {
     this.#requested.clear();

@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 
 const latest = { kind: 'AVRO', id: 7, version: 2, registeredMs: null } as const;
 
-test('requests only the visible subjects out of thousands, once each', async () => {
+test('requests details only for the subjects on screen, and only once for each', async () => {
   const all = Array.from({ length: 5000 }, (_, index): SubjectView => ({ subject: `s${index}`, latest: null }));
   const asked: string[][] = [];
   let level = 'FULL';

@@ -32,7 +32,7 @@ const subject = {
   registry: null,
 };
 
-it('every consumer snippet has the address, a group, the topic and the login', () => {
+it('consumer snippets contain the bootstrap address, a group id, the topic and the SASL user', () => {
   const login = { mechanism: 'PLAIN', user: 'alice' } as const;
   const security = { protocol: 'SASL_PLAINTEXT', login, authorityFile: null, clientFile: null } as const;
   for (const { id } of snippetLanguages) {
@@ -42,7 +42,7 @@ it('every consumer snippet has the address, a group, the topic and the login', (
   }
 });
 
-it('each client library joins a group of its own', () => {
+it("each library's consumer snippet uses a different group id", () => {
   const groups = snippetLanguages.map(({ id }) => /my-group[\w-]*/.exec(generateConsumerSnippet(id, subject))?.[0]);
   expect(new Set(groups).size).toBe(snippetLanguages.length);
 });
@@ -56,7 +56,7 @@ it('both producer and consumer snippets warn that kafkajs cannot read lz4 withou
   }
 });
 
-it('every snippet contains the bootstrap address and the topic', () => {
+it('producer snippets contain the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {
     const code = generateProducerSnippet(id, subject);
     expect(code, id).toContain('127.0.0.1:19092');
@@ -87,7 +87,7 @@ it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   }
 });
 
-it('the Go snippet for an unsafe preset disables idempotence, which franz-go enables by default', () => {
+it("the Go snippet disables franz-go's default idempotence for an unsafe preset", () => {
   const unsafe = {
     ...subject,
     preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),
@@ -172,7 +172,7 @@ it("uses the connection's OAuth token endpoint and SASL extensions", () => {
   expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await fetchToken() })');
 });
 
-it('names the library that each client needs for AWS IAM authentication', () => {
+it('snippets for AWS IAM authentication contain the library-specific setup', () => {
   const code = codeFor({ mechanism: 'AWS_MSK_IAM', user: 'AKID', awsRegion: 'eu-west-1' });
   expect(code['properties']).toContain('sasl.mechanism=AWS_MSK_IAM');
   expect(code['node']).toContain("generateAuthToken({ region: 'eu-west-1' })");

@@ -1,5 +1,5 @@
-// Generates consumer code for common client libraries. Each program joins a group and prints the topic's records,
-// starting at the oldest one if the group has no committed offset.
+// Generates consumer code for common client libraries. The programs join a group and print the topic's records,
+// starting at the oldest one if the group has no committed offset. The `properties` snippet has only the settings.
 
 import {
   franzGoSecuritySettings,
@@ -27,7 +27,7 @@ type Setting = readonly [name: string, value: string];
 
 /**
  * Each snippet uses its own group. In a shared group, a second snippet would skip the records that the first has read.
- * It could also be rejected, because the libraries have no assignor in common.
+ * It could also be rejected, because the libraries' default assignors differ.
  */
 const groupId = (language: SnippetLanguage): string => `my-group-${language}`;
 const groupSettings = (language: SnippetLanguage): readonly Setting[] => [

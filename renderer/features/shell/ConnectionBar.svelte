@@ -1,5 +1,6 @@
 <!--
-  A banner shown when the page is disconnected from the engine, with a retry countdown or the reason for a rejection.
+  A banner shown while the page is disconnected from Highwater's backend (the engine). It shows a countdown to the next
+  attempt, or the reason why the connection was rejected.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The sidebar with all screens, grouped by task. In narrow windows it shows only icons. -->
+<!-- The sidebar with links to the screens, grouped by task. In narrow windows it shows only icons. -->
 <script lang="ts">
   import Siren from '@lucide/svelte/icons/siren';
   import Search from '@lucide/svelte/icons/search';

@@ -1,4 +1,6 @@
-<!-- Invites a new user to run the first drill. Once dismissed, it does not appear again. -->
+<!--
+  Invites a new user to run the first drill (a scripted failure scenario). Once dismissed, it does not appear again.
+-->
 <script lang="ts">
   import Flame from '@lucide/svelte/icons/flame';
   import X from '@lucide/svelte/icons/x';

@@ -3,7 +3,7 @@ import { endpointInputSchemas } from '../../../main/contract/contract.ts';
 import { endpointEffect } from '../../../main/contract/changes.ts';
 import { describeChange } from './change-words.ts';
 
-test('every destructive endpoint has a specific description', () => {
+test('describeChange has a specific description for every endpoint that can lose data', () => {
   const losses = Object.keys(endpointInputSchemas).filter((endpoint) => endpointEffect(endpoint, {}) === 'loss');
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter((endpoint) => describeChange(endpoint, {}) === 'changes the cluster')).toEqual([]);

@@ -3,7 +3,7 @@
 import type { Route } from '../../state/route.ts';
 import { screenDefinitions } from '../../state/screen-list.ts';
 
-/** `cluster` is the workspace's name, or null for the cluster that the app was started with. */
+/** Returns the title. `cluster` is the cluster's name, or null to leave it out. */
 export function pageTitle(route: Route, cluster: string | null): string {
   const label = route.screen === 'cluster' ? null : screenDefinitions.find(({ name }) => name === route.screen)?.label;
   return [routeSubject(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');

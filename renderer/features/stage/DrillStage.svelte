@@ -1,4 +1,4 @@
-<!-- Shows a running drill on the stage (the animated cluster diagram). -->
+<!-- Shows a running drill (a scripted failure scenario) in the animated cluster diagram. -->
 <script lang="ts">
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -15,7 +15,7 @@
   const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
   const stage = $derived.by(() => {
     const state = live.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
-    // While the drill is preparing or finishing, show its status text as the diagram's caption.
+    // Unless the drill's steps are running, show its status text as the diagram's caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
 </script>

@@ -1,6 +1,6 @@
 <!--
-  Replays a finished drill on the stage (the animated cluster diagram). The user can play, pause, slow down and step
-  from event to event.
+  Replays a finished drill (a scripted failure scenario) in the animated cluster diagram. The user can play, pause,
+  slow down and step from event to event.
 -->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';

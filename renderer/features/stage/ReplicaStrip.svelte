@@ -1,4 +1,7 @@
-<!-- Draws one replica's log as a strip of cells, with the replica's role, epoch, log end offset and high watermark. -->
+<!--
+  Draws one replica's log as a strip of cells. Where there is room, it adds the replica's role, epoch and offsets as
+  text.
+-->
 <script lang="ts">
   import { formatCompactNumber, formatCount } from '../../text/format.ts';
   import type { Box, StripSize } from './stage-layout.ts';
@@ -35,7 +38,7 @@
   const cross = (y: number, tall: number) => (x: number) =>
     `M${x + 1} ${y}l${cellWidth - 2} ${tall}m0 ${-tall}l${2 - cellWidth} ${tall}`;
   /**
-   * The x position of the note below the strip, such as "3 uncommitted". The note starts under the records that it
+   * The x position of the note below the strip, such as "3 uncommitted". It places the note next to the records that it
    * describes.
    */
   const noteX = $derived(

@@ -1,6 +1,7 @@
 <!--
-  The stage: a picture of one topic with its producers on the left, the brokers in the middle and its consumer groups on
-  the right. It only draws a `StageState`, and uses no page context, so that the HTML report can include it.
+  The cluster diagram, called the stage in this code. It shows one topic with its producers on the left, the brokers in
+  the middle and its consumer groups on the right. It only draws a `StageState` and uses no page context, so that the
+  HTML report can include it.
 -->
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
@@ -35,8 +36,8 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // The last state that was drawn. While a live diagram is off screen, it reuses this state. Props are lazy, so not
-  // reading `props.stage` saves computing it. A replay is always updated, because screen readers need its current text.
+  // The last state that was drawn. A live diagram reuses it while off screen, which saves computing the lazy
+  // `props.stage`. A replay is updated even off screen, because screen readers need its current text.
   let last: StageState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
@@ -111,7 +112,7 @@
           {#if box}<StageBroker {stage} {broker} {box} {layout} onopen={props.onbroker} />{/if}
         {/each}
         <!--
-          Key each leader marker by partition instead of by broker, so that the same element moves to the new leader
+          Key each "Leader" badge by partition instead of by broker, so that the same element moves to the new leader
           after an election.
         -->
         {#each stage.partitions as { partition, leader }, index (`${stage.topic}-${partition}`)}
@@ -159,7 +160,7 @@
     min-height: 0;
   }
   /*
-   * Keep toast notices above the legend. This applies only if the diagram fills the screen. On a scrolling page, the
+   * Keep toast notices above the legend when the diagram fills the screen. A scrolling page gets no anchor, because the
    * notices would scroll away with the legend.
    */
   .fills > :global(.legend) {

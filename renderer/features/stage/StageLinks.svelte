@@ -184,7 +184,7 @@
       stroke-dashoffset: -96;
     }
   }
-  /* With reduced motion, hide the moving dots. The arrowheads and rate labels still show the traffic. */
+  /* With reduced motion, hide the moving dots. The arrowheads still show the direction of the traffic. */
   :global(:root[data-motion='reduced']) .dots {
     display: none;
   }

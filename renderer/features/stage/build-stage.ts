@@ -1,5 +1,4 @@
-// Computes the state of the stage (the animated cluster diagram) from journal events and cluster samples, without side
-// effects.
+// Computes the state of the animated cluster diagram from journal events and cluster samples, without side effects.
 
 import { buildStageCaption } from './captions.ts';
 import { extractJournalFacts } from './journal-facts.ts';

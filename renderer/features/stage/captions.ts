@@ -18,7 +18,7 @@ import {
 
 /** How long the caption describes the latest notable event. After that, it describes the current state instead. */
 const momentShownMs = 12_000;
-/** The caption mentions a producer that has had no acknowledgement for this long. */
+/** A producer's writes count as blocked in the caption once it has had no acknowledgement for this long. */
 const blockedFromMs = 1000;
 
 /** The diagram's state before the caption and links are added. It still has all partitions of the topic. */
@@ -117,13 +117,16 @@ function describeMoment(moment: ReplayMoment, input: StageInput, scene: Scene): 
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // If all topics passed to the narrator start with `drill-`, it ignores groups without that prefix. The empty topic
-  // name turns that filter off.
+  // Pass an extra, empty topic name so that all groups are described. If every topic started with `drill-`,
+  // `RunNarrator` would ignore the groups without that prefix.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 
-/** Describes the two sides of a bidirectional network cut, or returns null for any other fault. */
+/**
+ * Describes the two sides of a bidirectional network cut, such as "between brokers 1 and 2". Returns null for any other
+ * fault.
+ */
 function describeCut(fault: ActiveFault['fault']): string | null {
   if (fault.kind !== 'cut' || fault.direction !== 'both') return null;
   const { brokerId, peer } = fault;

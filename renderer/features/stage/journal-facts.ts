@@ -5,9 +5,9 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { StageInput } from './stage-state.ts';
 
 /**
- * A journal event overrides the sampled state only if it is at most this much older than the sample. Older events are
- * already part of the sample. They may also be outdated, because a killed broker may never report the event that
- * followed.
+ * A journal event overrides the sampled state unless it is this much older than the sample. The sample already reflects
+ * older events. Applying them could restore an outdated state, because a killed broker may not have reported what
+ * happened next.
  */
 const reportDelayMsMax = 2000;
 
@@ -40,7 +40,10 @@ export type JournalFacts = {
   /** For each broker that is killed, crashed, frozen or without power, the time at which it stopped responding. */
   readonly silentSinceMs: Map<number, number>;
   readonly startedMs: Map<number, number>;
-  /** When each voter that has no leader last requested pre-votes. */
+  /**
+   * The time of each voter's last pre-vote round. The entry is removed when the voter follows a leader or an election
+   * begins.
+   */
   readonly preVotesMs: Map<number, number>;
   readonly partitions: Map<number, PartitionHistory>;
   faults: readonly ActiveFault[];
@@ -75,7 +78,8 @@ export function extractJournalFacts({ cluster, events, nowMs, topic }: StageInpu
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
     if (isRecent) applySupervisorEvent(facts, event);
-    // Mark a starting broker as running once it has registered, or once a newer sample shows it as running.
+    // Mark a starting broker as running once it has registered, or once a sample taken after its start shows it as
+    // running.
     if (entry.kind === 'broker.registered' && isRecent && facts.processes.get(entry.brokerId) === 'starting')
       facts.processes.set(entry.brokerId, 'running');
     if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {

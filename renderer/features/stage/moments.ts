@@ -52,7 +52,7 @@ type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
   readonly hasWorkload?: boolean;
 };
 
-/** Returns the moments from `fromMs` to `toMs` in time order. A moment has the time of its last event. */
+/** Returns the moments from `fromMs` to `toMs` in time order. A moment's time is when its last step happened. */
 export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: number): ReplayMoment[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
   const moments: ReplayMoment[] = [];
@@ -76,7 +76,7 @@ export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: num
     if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
     const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
     if (kind === undefined || (kind === 'step' && hasEffect(events, atMs))) continue;
-    // Skip a group's first rebalance at the start of the time range, because it is a normal part of startup.
+    // Skip a group's first rebalance if no other moment precedes it, because it is then a normal part of startup.
     if (last === undefined && 'generation' in entry && entry.generation <= 1) continue;
     if (isNear && last.kind === kind && kind !== 'step') {
       last.events.push(event);

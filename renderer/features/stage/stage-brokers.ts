@@ -8,11 +8,11 @@ import { formatList } from '../../text/format.ts';
 import type { ControllerElection, JournalFacts } from './journal-facts.ts';
 import { isDown, type StageBroker, type StageInput, type StagePartition } from './stage-state.ts';
 
-/** The `broker.session.timeout.ms` of each timing profile. */
+/** The `broker.session.timeout.ms` for each of a local cluster's timing profiles. */
 const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
 /**
- * How long the votes of a controller election stay visible. The election itself takes only milliseconds, too short to
- * see.
+ * How long the diagram shows the votes of a controller election. The election itself takes only milliseconds, too short
+ * to see.
  */
 const votesShownMs = 2500;
 

@@ -9,7 +9,7 @@ import type { StageClientEvent, StageGroup, StageInput, StageProducer } from './
 
 type Clients = Pick<StageInput, 'producers' | 'groups'>;
 
-/** A producer is shown as stalled once its oldest unacknowledged record has waited this long. */
+/** A drill's producer is shown as stalled once its oldest unacknowledged record has waited this long. */
 const stalledFromMs = 200;
 /** A drill's rates are averaged over this many samples. */
 const averagedSamples = 4;
@@ -57,8 +57,8 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
       const verdict = verdictOf?.(name);
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= stalledFromMs;
-      // Whether the producer received an acknowledgement after the last sample. If so, its stall is over, but its new
-      // rate is not known yet.
+      // Whether the producer has recovered since the last sample. If so, its stall is over, but its new rate is not
+      // known yet.
       const hasResumed = marks.some(
         (mark) => mark.client === name && mark.kind === 'recovered' && mark.atMs >= sampledMs && mark.atMs <= atMs,
       );
@@ -157,8 +157,8 @@ function describeGroup(members: number, state: string): string {
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
-  // Report a rate of zero once the last member has left. A group that was already empty may still be in use, because
-  // consumers with manual assignment commit offsets without joining.
+  // Report a rate of zero if the group has just lost its last member. Do not assume this for a group that was already
+  // empty, because consumers with manual assignment commit offsets without joining.
   if (group.members.length === 0 && earlier.members.length > 0) return 0;
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),

@@ -168,8 +168,8 @@ function replicationRates(
 }
 
 /**
- * Returns the broker that the producer is shown sending to. A producer that was already stalled at the last election
- * points to the old leader until it finds the new one.
+ * Returns the broker that the producer is shown sending to, normally the leader. A producer that has been stalled since
+ * before the last election is shown sending to the old leader until it finds the new one.
  */
 function produceTarget(
   { name, stalledMs }: StageProducer,

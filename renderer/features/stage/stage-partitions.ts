@@ -75,8 +75,8 @@ function buildReplica(
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // A killed broker never reported its last writes. A replay knows them anyway, because the broker's next truncation
-    // event records the log end offset before truncating.
+    // A killed broker may not have reported its last writes. A replay can take its log end offset from the broker's
+    // next truncation event instead.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }

@@ -20,8 +20,8 @@ export class StageReplay {
 
   constructor(run: ReplayRecord) {
     this.#run = run;
-    // Replace each event's time with `atMs`, the whole milliseconds since the run started. The playback position is
-    // rounded in the same way, so seeking to an event includes it.
+    // Use `atMs`, the whole milliseconds since the run started, as each event's time. The playback position is rounded
+    // in the same way, so seeking to an event includes it.
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
@@ -48,8 +48,8 @@ export class StageReplay {
   at(atMs: number, topic: string, first = 0): StageState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Whether the run read the logs back and counted lost records. Runs saved by earlier versions have no `ledgers`.
-    // They did the count unless they ended in a failure.
+    // Whether the run read the logs back and counted lost records. Runs saved by earlier versions have no `ledgers`, so
+    // for those, assume that it did unless the run failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);
@@ -89,7 +89,7 @@ export class StageReplay {
   }
 
   /**
-   * Returns the time at which a producer's records were lost: when a replica that lacked them became leader. If there
+   * Estimates when a producer's records were lost: when a replica that lacked the first of them became leader. If there
    * is no such event, returns the end of the run.
    */
   #findLoss(producer: string): number {
@@ -108,8 +108,8 @@ export class StageReplay {
 }
 
 /**
- * Makes a sample's times relative to the start of the run. Also hides any topic of an earlier run that this run later
- * creates again under the same name.
+ * Makes a sample's times relative to the start of the run. Also hides the partitions of a topic that is left over from
+ * an earlier run, which is recognized by its outdated topic id.
  */
 function toRunTime(
   cluster: ClusterModel,

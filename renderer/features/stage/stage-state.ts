@@ -1,5 +1,5 @@
-// The input and output types of `buildStage`, which computes the stage (the animated cluster diagram). It has no side
-// effects, so the live view, the replay and the HTML report all show the same picture for the same data.
+// The types and small helpers of the stage (the animated cluster diagram). The live view, the replay and the HTML
+// report all compute a `StageState` with `buildStage`, so they show the same picture for the same data.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent } from '../../../main/contract/views.ts';
@@ -17,8 +17,8 @@ export type StageInput = {
   /** The latest sample of the cluster that is not newer than `nowMs`. */
   readonly cluster: ClusterModel;
   /**
-   * Returns the cluster sample from about `ageMs` before `cluster`, or null if there is none. It is used to compute
-   * rates.
+   * Returns the cluster sample from about `ageMs` before `cluster`, or the oldest one available. May return null if
+   * there is no earlier sample.
    */
   earlier(ageMs: number): ClusterModel | null;
   /** The journal events in time order. In a replay, they include events after `nowMs`. */
@@ -99,13 +99,19 @@ export type StageBroker = {
   readonly isController: boolean;
   /** True if the links to all other brokers are cut. */
   readonly isIsolated: boolean;
-  /** The estimated time left in the broker's controller session, if its heartbeats have stopped. */
+  /**
+   * The estimated time until the controller fences this broker for missing heartbeats. Null if the broker sends
+   * heartbeats or no estimate is possible.
+   */
   readonly session: { readonly leftMs: number; readonly timeoutMs: number } | null;
   /** A label for the broker's role in a current or recent controller election, such as "Voted for broker 2". */
   readonly vote: string | null;
   /** Labels of the broker's active faults. Network faults are omitted, because they are shown on the links. */
   readonly faults: readonly string[];
-  /** The broker's numbers of leaders, replicas and out-of-sync replicas, over all partitions of the topic. */
+  /**
+   * `leaders`, `replicas` and `outOfSync` count the broker's replicas in all partitions of the topic, including those
+   * that are not drawn.
+   */
   readonly leaders: number;
   readonly replicas: number;
   readonly outOfSync: number;
@@ -122,9 +128,15 @@ export type StageLink = {
    */
   readonly toBroker: number;
   readonly fromBroker: number;
-  /** A link is `blocked` if it is in use, but one of its ends does not respond or its producer is stalled. */
+  /**
+   * `blocked` means that the link is in use, but one of its ends does not respond or its producer is stalled. `slow`
+   * represents any network fault other than a cut.
+   */
   readonly state: 'idle' | 'open' | 'blocked' | 'slow' | 'cut';
-  /** The name of the network fault on the link, or "vote" if a controller vote just crossed it. Otherwise null. */
+  /**
+   * The name of the network fault on the link. Without a fault, it is "vote" if the link just carried a vote in a
+   * controller election, and otherwise null.
+   */
   readonly label: string | null;
 };
 

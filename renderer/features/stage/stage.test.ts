@@ -41,7 +41,7 @@ function stageOf(changes: Partial<ClusterView>, live = new LiveStage(), first = 
   return live.at(cluster, { topic: 'orders', first, ageMs: 0 });
 }
 
-test("a replication link's rate equals the growth of the follower's log, and is zero on an idle cluster", () => {
+test("a replication link's rate equals the growth rate of the follower's log, and is zero on an idle cluster", () => {
   const live = new LiveStage();
   expect(stageOf({}, live).links.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
   const grown = testPartition('orders', 0, { messagesInPerSecond: 50 });
@@ -62,13 +62,13 @@ test('an ISR shrink event overrides the sampled ISR only while the event is rece
   expect(stageOf({ events, monotonicMs: 9000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2, 3]);
 });
 
-test('with thousands of partitions, only six are drawn, but the broker totals count all of them', () => {
+test('only six of thousands of partitions are drawn, but the broker totals count every partition', () => {
   const stage = stageOf({ partitions: partitions(5000) }, new LiveStage(), 600);
   expect(stage.partitions.map(({ partition }) => partition)).toEqual([600, 601, 602, 603, 604, 605]);
   expect(stage.brokers[0]).toMatchObject({ leaders: 5000, replicas: 5000 });
 });
 
-test('one uncommitted record is visible next to a million committed ones', () => {
+test('one uncommitted record still gets a cell next to a million committed records', () => {
   const base = testPartition('orders', 0, { highWatermark: 1_000_000 });
   const replicas = base.replicas.map((each) => ({
     ...each,
@@ -102,7 +102,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
   }
 });
 
-test('a replay hides a topic left by an earlier run until the drill creates it again', () => {
+test('a replay hides a topic left by an earlier run until the drill recreates the topic', () => {
   const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
   const replay = new StageReplay({
     topics: ['orders'],
@@ -122,7 +122,7 @@ test('a replay hides a topic left by an earlier run until the drill creates it a
   expect(replay.at(300, 'orders').partitions).toHaveLength(1);
 });
 
-test('an outdated report from the leader does not lower the high watermark that its followers report', () => {
+test('an outdated report from the leader does not lower the high watermark reported by the followers', () => {
   const base = testPartition('orders', 0, { highWatermark: 0 });
   const replicas = base.replicas.map((each) =>
     each.brokerId === 1 ? { ...each, logEndOffset: 9, highWatermark: 0 } : each,
@@ -140,6 +140,6 @@ test('describeStage omits log end offsets and follower epochs for an external cl
   expect(text).not.toContain('log end');
 });
 
-test('describeStage uses the plain label Producers for unidentified producers', () => {
+test('describeStage labels unidentified producers as "Producers"', () => {
   expect(describeStage(stageOf({}))[0]).toMatch(/^Producers: /);
 });

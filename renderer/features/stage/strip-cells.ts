@@ -4,15 +4,15 @@
 import type { StagePartition, StageReplica } from './stage-state.ts';
 
 /**
- * An offset range's weight, which determines its width, approaches 1 as the range grows. A range of this many records
- * has the weight 0.5.
+ * An offset range's width is proportional to its weight, `records / (records + halfWidthRecords)`. A range of this many
+ * records is therefore half as wide as a very large one.
  */
 const halfWidthRecords = 30;
-/** The oldest offset range, which all replicas share, is drawn wider by this factor. */
+/** The oldest offset range, which replicas normally have in common, is drawn wider by this factor. */
 const sharedWeight = 1.3;
 /**
- * The total weight that fills a strip. While the ranges weigh less, cells stay empty at the end, so that new records do
- * not rescale the strip.
+ * The total weight of offset ranges that fills a strip. Below it, the last cells stay empty, which leaves room for new
+ * records.
  */
 const fullWeight = 2.1;
 
@@ -31,7 +31,10 @@ export type StripCells = {
   readonly watermark: number | null;
 };
 
-/** Returns a function from an offset of the partition to a cell boundary between 0 and `cells`. */
+/**
+ * Returns a function that maps an offset to a cell boundary between 0 and `cells`. It knows only the offsets at which
+ * the drawing changes, such as the high watermark and the log end offsets, and returns 0 for any other.
+ */
 function createCellScale(partition: StagePartition, cells: number): (offset: number) => number {
   const { logStartOffset, highWatermark, replicas } = partition;
   const marks = replicas.flatMap(({ logEndOffset, divergesAt, truncated }) => [

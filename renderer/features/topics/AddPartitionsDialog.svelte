@@ -20,8 +20,8 @@
   let refusal = $state.raw<ErrorResponse | null>(null);
   $effect(() => {
     if (!open) return;
-    // Do not track `count`. Its topic is replaced after every leader change, which would reset the form while it is
-    // open.
+    // Do not track `count`. The topic object that it is read from is replaced after every leader change, which would
+    // reset the open form.
     wanted = untrack(() => count) + 1;
     refusal = null;
   });

@@ -60,7 +60,7 @@
     );
   });
 
-  /** If the editor is closed before the response arrives, the result is shown as a notice instead. */
+  /** If the editor is closed before a save fails, the error is shown as a notice instead of in the form. */
   let isClosed = false;
   onDestroy(() => (isClosed = true));
 

@@ -46,8 +46,8 @@
   $effect(() => {
     if (!screen.createTopicOpen) return;
     refusal = null;
-    // Update the default replication factor, because the number of brokers may have changed. Leave an unsent draft as
-    // it is.
+    // Update the default replication factor, because the number of brokers may have changed. Keep it if the form holds
+    // a draft with a topic name.
     untrack(() => {
       if (topic === '') replicationFactor = Math.min(3, brokerCount);
     });
@@ -97,7 +97,7 @@
   });
 
   const configs = $derived(readConfigLines(configText));
-  /** The form field that each Kafka error code refers to. */
+  /** Maps Kafka error codes to the form field beside which the error is shown. */
   const fields: Readonly<Record<string, 'topic' | 'partitions' | 'replicationFactor' | 'configs'>> = {
     INVALID_TOPIC_EXCEPTION: 'topic',
     TOPIC_ALREADY_EXISTS: 'topic',

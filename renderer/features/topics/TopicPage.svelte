@@ -118,8 +118,8 @@
       kind: 'action',
       label: 'Delete topic…',
       danger: true,
-      // Of the internal topics, only the schema registry's topic may be deleted. That is the only way to reset the
-      // registry or to correct the topic's partition count.
+      // The schema registry's topic is the only internal topic that may be deleted. Deleting it is the only way to
+      // reset the registry or to correct the topic's partition count.
       blocked: view?.internal && topic !== schemasTopic ? 'internal' : null,
       run: () => (screen.topicsToDelete = [topic]),
     },

@@ -42,7 +42,7 @@ test('counts only added replicas as bytes to copy', () => {
   expect(estimateReassignmentCost(setPreferredLeader(none, partition, 2), [partition]).bytes).toBe(0);
 });
 
-test('a plan to empty a broker covers all topics and lists the partitions that cannot move', () => {
+test('a plan to move all replicas off a broker covers all topics and lists the partitions that cannot move', () => {
   const other = testPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
   const whole = testPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];

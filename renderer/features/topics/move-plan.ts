@@ -10,7 +10,10 @@ import { leaderBytesOf } from './topic-rows.ts';
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
 export type ReassignmentPlan = ReadonlyMap<string, readonly number[]>;
 
-/** The goal of a generated plan: spread replicas evenly, change the replication factor, or empty a broker. */
+/**
+ * The goal of a generated plan: spread replicas evenly, change the replication factor, or move all replicas off a
+ * broker.
+ */
 export type ReassignmentGoal =
   | { readonly kind: 'even' }
   | { readonly kind: 'factor'; readonly factor: number }
@@ -55,8 +58,8 @@ function withTargetReplicas(
 }
 
 /**
- * Generates a reassignment plan that places new replicas only on running brokers. When a broker is emptied, `stuck`
- * lists the partitions that cannot move, because every other running broker already has a replica.
+ * Generates a reassignment plan that places new replicas only on running brokers. For the `empty` goal, `stuck` lists
+ * the partitions that cannot move, because every other running broker already has a replica.
  */
 export function planReassignments(
   goal: ReassignmentGoal,

@@ -18,7 +18,7 @@ const moving = testPartition('orders', 0, {
   move: { adding: [3], removing: [2] },
 });
 
-test('reports the fraction of bytes that has been copied', () => {
+test("reports the fraction of a reassignment's bytes that has been copied", () => {
   expect(computeReassignmentProgress([moving, testPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
   expect(describeReassignmentProgress({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
   expect(computeReassignmentProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({

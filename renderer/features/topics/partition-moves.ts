@@ -9,7 +9,7 @@ export type ReassignmentProgress = {
   readonly share: number | null;
 };
 
-/** Returns the combined progress of the reassignments in progress. Other partitions are ignored. */
+/** Returns the combined progress of the partitions that are being reassigned. */
 export function computeReassignmentProgress(partitions: Iterable<PartitionView>): ReassignmentProgress {
   let count = 0;
   let done = 0;

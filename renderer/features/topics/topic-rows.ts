@@ -13,8 +13,8 @@ export type TopicRow = {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   /**
-   * The number of offsets between the log start and the log end. Compaction and transaction markers make the real
-   * record count lower.
+   * The number of offsets between the log start and the log end, summed over the partitions. The real record count can
+   * be lower because of compaction and transaction markers.
    */
   readonly records: number | null;
   /** `leaderBytes` is the size of the leaders' logs. `bytes` is the size of all replicas together. */
@@ -25,7 +25,6 @@ export type TopicRow = {
   readonly messagesIn: RateSum;
   readonly underReplicated: number;
   readonly offline: number;
-  /** Progress of the topic's reassignments. */
   readonly moves: ReassignmentProgress;
   /** Number of partitions that are not led by their preferred leader. */
   readonly misplaced: number;

@@ -36,7 +36,8 @@
   const statusStyle = $derived(transactionStatusStyle(transaction.state));
   const partitions = new RequestState<readonly TransactionPartition[]>();
   $effect(() => {
-    // This effect reruns on every refresh of the transaction list, which keeps the partitions up to date.
+    // The effect reruns on every refresh of the transaction list, which keeps an open transaction's partitions up to
+    // date.
     if (isOpenTransactionState(transaction.state))
       void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;

@@ -1,4 +1,6 @@
-<!-- Lists all transactional ids that the coordinators know, with their state and how long they have been open. -->
+<!--
+  Lists the transactional ids that the coordinators report, with each one's state and the age of its open transaction.
+-->
 <script lang="ts">
   import { isOpenTransactionState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
   import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';
@@ -56,7 +58,10 @@
   let detailsWidth = $state(420);
   let hangingOpen = $state(false);
 
-  /** Timeline lanes for the transactional ids that were active in the last minute, built from the journal. */
+  /**
+   * One timeline row for each transactional id that was active in the last minute, built from the journal and the open
+   * transactions.
+   */
   const lanes = $derived.by((): readonly TimelineLane[] => {
     const beginMs = model.current.facts.wallMs - windowMs;
     const events = model.current.events.map((event) => ({ ...event, atMs: event.wallMs - beginMs }));

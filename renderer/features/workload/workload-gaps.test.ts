@@ -18,7 +18,7 @@ test("reads an ongoing write outage from the workload's status", () => {
   ]);
 });
 
-test('merges nearly simultaneous elections into one mark, and marks a fault separately', () => {
+test('chartMarkersSince merges nearly simultaneous elections into one chart marker, and keeps a fault separate', () => {
   const elected = (sequence: number, atMs: number) =>
     testEvent(sequence, atMs, { kind: 'controller.active', epoch: sequence });
   const marks = chartMarkersSince(

@@ -1,5 +1,6 @@
-// Finds the workload's write outages for its chart. Finished outages come from the journal, so that the chart, the
-// event list and the status banner agree. An ongoing outage comes from the workload's status.
+// Finds the write outages, faults and elections to show on the workload's chart. Finished outages come from the
+// journal, so that the chart, the event list and the status banner agree. An ongoing outage comes from the workload's
+// status.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
@@ -25,7 +26,7 @@ export function writeOutagesSince(
 
 export type ChartMarker = { readonly atMs: number; readonly tone: 'bad' | 'good' };
 
-/** Elections closer together than this share one mark. */
+/** An election within this time after the last marked one gets no marker of its own. */
 const electionGapMs = 200;
 
 /** Faults and elections to mark on the chart. */

@@ -12,7 +12,7 @@ const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
 const columnsPrefix = 'messages.columns:';
 const favoritePrefix = 'messages.favorite:';
-/** Topic names cannot contain a colon, so one topic's preference key prefix never matches the keys of another topic. */
+/** Topic names cannot contain a colon, so the prefix of one topic never matches the saved queries of another. */
 const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
 
 const querySchema = v.record(v.string(), v.string());

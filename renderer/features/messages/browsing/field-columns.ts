@@ -16,8 +16,8 @@ import { decodeHeaderValue } from '../message-parts.ts';
 export type FieldPath = { readonly part: 'key' | 'value' | 'headers'; readonly steps: readonly string[] };
 
 /**
- * The value of a field in one message. `unknown` means that the message is truncated in the list or could not be
- * decoded.
+ * The value of a field in one message. `unknown` means that the list cannot determine it, for example because the
+ * message is truncated or could not be decoded.
  */
 export type FieldValue = { readonly kind: 'text'; readonly text: string } | { readonly kind: 'absent' | 'unknown' };
 

@@ -45,7 +45,8 @@ export class FileImport {
   failure = $state.raw<string | null>(null);
   state = $state.raw<WriteState>({ kind: 'none' });
   /**
-   * The schema id error that stopped the import, or null. Continuing after this error turns the schema id check off.
+   * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
+   * batches are not checked.
    */
   schemaProblem = $state.raw<string | null>(null);
   written = $state(0);
@@ -55,8 +56,8 @@ export class FileImport {
   /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, ProducedRecord>>(new Map());
   /**
-   * Rejected records that were not part of the preview. They are appended to the table so that the user sees their
-   * errors.
+   * The first `refusedShownMax` failed records that were not part of the preview. They are appended to the table so
+   * that the user sees their errors.
    */
   refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
 

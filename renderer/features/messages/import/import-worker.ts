@@ -38,8 +38,8 @@ export type ImportWorkerResponse =
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 
 /**
- * The minimum interval between progress messages. A 1 GB file has about a thousand chunks, and one message per chunk
- * would keep the page busy.
+ * The minimum interval between `counted` messages while a scan is in progress. A 1 GB file has about a thousand chunks,
+ * and one message per chunk would keep the page busy.
  */
 const progressIntervalMs = 150;
 

@@ -8,7 +8,7 @@ import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/imp
 
 const recordsMax = 5000;
 const batchesPerSecond = 5;
-/** The maximum batch size. It is small enough for the page to forward a batch in a few milliseconds. */
+/** The byte limit of a batch. It is small enough for the page to forward a batch in a few milliseconds. */
 const bytesMax = 500_000;
 
 export type BatchOutcome = OutputOf<'messages.import'>;
@@ -30,7 +30,7 @@ export function batchLimitsForRate(rate: number): BatchLimits {
   return { records, bytes: bytesMax };
 }
 
-/** Writes one batch. If the request itself fails, reports every record as rejected. */
+/** Writes one batch. If the request itself fails, the error is returned in `refusal` instead of being thrown. */
 export async function writeBatch(
   bridge: Bridge,
   topic: string,

@@ -34,8 +34,8 @@
   ] as const;
   let mode = $state<(typeof modes)[number]['value']>('none');
   /**
-   * The field paths typed for each mode. They are kept apart, so that switching modes never turns fields to mask into
-   * fields to keep.
+   * The field paths typed for each mode. Each mode has its own list. With a shared list, switching to "Mask all except"
+   * would expose exactly the fields that the user wanted masked.
    */
   const texts = $state({ only: '', allExcept: '' });
   let typedSecret = $state('');

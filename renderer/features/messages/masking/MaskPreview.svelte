@@ -20,7 +20,7 @@
     workspace: string | null;
     topics: readonly string[];
     places: readonly PartitionOffset[] | null;
-    /** Null while there are no valid rules. The preview then shows only the originals and the suggestions. */
+    /** Null while there are no valid masking rules. */
     rules: MaskRules | null;
     /** Called to add a suggested field to the masking rules. Null if suggestions cannot be added. */
     onsuggestion: ((path: string) => void) | null;
@@ -38,10 +38,7 @@
     const { bridge } = workspace === null ? cluster : linkForWorkspace(link, workspace);
     void preview.load(bridge.request('copy.previewMask', { topic, places: sample, rules }));
   }
-  /**
-   * A key for the preview's inputs. Props that are recreated with the same content give the same key, and so cause no
-   * new request.
-   */
+  /** The preview's inputs as JSON, so that new props with equal content cause no new request. */
   const inputsKey = $derived(JSON.stringify([workspace, topic, sample, rules]));
   $effect(() => {
     void inputsKey;

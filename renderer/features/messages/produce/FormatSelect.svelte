@@ -33,7 +33,10 @@
   const isOffered = $derived(
     current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
   );
-  /** Whether `name` is a schema saved in the app and not a registry subject. Saved schemas have version 0. */
+  /**
+   * Whether `name` refers to a schema saved in the app. The selected schema's version is checked too, because a
+   * registry subject may have the same name. Saved schemas have version 0.
+   */
   function isOwn(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);
   }

@@ -17,7 +17,7 @@ type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise
 
 /**
  * Decodes the draft's key and value to editable JSON. `own` holds the saved schemas that the user selected in the
- * message list, which are tried before a schema id in the payload is looked up.
+ * message list. They take precedence over a schema id in the payload, but not over one in a header.
  */
 export async function decodeRecordToDraft(
   draft: RecordDraft,

@@ -53,7 +53,7 @@ test('keeps the union branch of an edited record when another branch has the sam
   expect(hexOf(encodePartDraft(cancelled))).toBe('000000010202020c');
 });
 
-test('decodeRecordToDraft decodes a Protobuf value with the schema that its id refers to', async () => {
+test('decodeRecordToDraft decodes a Protobuf value using the schema id in the payload prefix', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = { key: emptyPart(true), value: createPartDraftFromBytes(value, false), headers: [], partition: null };
   const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
@@ -100,14 +100,14 @@ test('a value whose schema id is in a header is encoded again only after an edit
   expect(sent(shown)).toEqual(['', 'trace 31']);
 });
 
-test('a value whose schema header is unknown to the registry is sent unchanged, with that header', async () => {
+test('a value is sent unchanged, with its schema header, if the registry does not know that schema', async () => {
   const unknown = `01${'ab'.repeat(16)}`;
   const shown = await besideHeader('0a0178', unknown);
   expect(shown.value.schema).toBeNull();
   expect(sent(shown)).toEqual(['0a0178', `__value_schema_id ${unknown}`, 'trace 31']);
 });
 
-test('decodes a Protobuf payload without message indexes, as kafkajs writes it, as the first message type', async () => {
+test('decodes a Protobuf payload without message indexes (written by kafkajs) as the first message type', async () => {
   const bytes = bytesOf('00000001020805');
   const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), await SchemaWriter.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });

@@ -1,5 +1,5 @@
-// Encodes JSON typed by the user with an Avro, Protobuf or JSON schema. The encoding modules are loaded lazily, when
-// the first schema is chosen.
+// Converts between the JSON in the produce form and bytes, using an Avro, Protobuf or JSON schema. The encoding modules
+// are loaded lazily, when the first schema is chosen.
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
@@ -100,8 +100,8 @@ export class SchemaWriter {
   }
 
   /**
-   * Adds the schema id as a payload prefix or as a header, as Confluent's serializers do. A header needs the schema's
-   * GUID, so the prefix is used if the registry provides none.
+   * Adds the schema id, if the schema has one, as a payload prefix or as a header, as Confluent's serializers do. A
+   * header needs the schema's GUID, so the prefix is used if the registry provides none.
    */
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
     const { messageIndexes } = this.#writer.writing(message);

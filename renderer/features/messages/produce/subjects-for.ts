@@ -6,7 +6,10 @@ import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts
 export type SubjectChoices = {
   /** The `<topic>-key` or `<topic>-value` subject, which most serializers use. */
   readonly topicSubject: SubjectView | null;
-  /** Subjects named after a record type, with or without a topic prefix. */
+  /**
+   * All subjects whose names do not end in `-key` or `-value`, and which may therefore be named after a record type.
+   * Those prefixed with this topic's name come first.
+   */
   readonly others: readonly SubjectView[];
 };
 

@@ -1,6 +1,4 @@
-<!--
-  Renders the input for one field of a value. If the field does not match its type, its raw JSON is shown instead.
--->
+<!-- Renders the input for one field of a value. A value that the input cannot represent is shown as raw JSON. -->
 <script lang="ts">
   import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
   import { initialFormValue, parseNumberInput } from '../../../../../main/serde/schemas/forms/form-type.ts';
@@ -38,8 +36,8 @@
   }
 
   /**
-   * Wraps the typed text in a `JsonNumber`, which is printed verbatim. Invalid JSON thus reaches the schema validation
-   * unchanged.
+   * Passes the typed text on without parsing it, so that validation sees exactly what the user typed. `JsonNumber`
+   * serves as the wrapper only because it is printed verbatim.
    */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);

@@ -23,8 +23,8 @@
   let { text = $bindable(), type, label, height, validate }: Props = $props();
 
   /**
-   * The form's value while one of its JSON fields is invalid. `text` cannot be parsed then, so the form renders this
-   * value instead.
+   * The form's value while one of its free-form JSON fields has a syntax error. `text` cannot be parsed then, so the
+   * form renders this value instead.
    */
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
@@ -44,7 +44,10 @@
     text = next;
   }
 
-  /** Enter moves to the next field instead of submitting, because a produced message cannot be taken back. */
+  /**
+   * Enter moves to the next field instead of submitting the form, so that an incomplete message is not produced by
+   * accident.
+   */
   function handleKeydown(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.key !== 'Enter' || event.defaultPrevented || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();

@@ -1,5 +1,5 @@
-// The props that all field components of the value form share. Nested fields are rendered through a snippet, so that
-// the components do not import each other.
+// The props of one field in the value form. Nested fields are rendered through a snippet, so that the form's components
+// need no circular imports.
 
 import type { Snippet } from 'svelte';
 import type { Json } from '../../../../../main/serde/json/json-tree.ts';
