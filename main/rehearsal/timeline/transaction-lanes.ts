@@ -13,7 +13,7 @@ type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
   readonly topics: readonly string[] | null;
 };
 
-/** Returns the timeline rows of the transactional ids that wrote to any of the topics, sorted by id. */
+/** Returns the timeline rows of the transactional ids whose transactions include any of the topics, sorted by id. */
 export function buildTransactionLanes({ events, topics }: TransactionLaneInput): readonly TimelineLane[] {
   const byId = new Map<string, Timed[]>();
   const concerned = new Set<string>();

@@ -1,5 +1,5 @@
-// Builds the one-sentence headline of a verdict. Its colors show what happened to the data, and not whether the drill
-// passed. For example, a drill that demonstrates data loss passes with a red headline.
+// Builds the one-sentence headline of a verdict. Its colors show what happened to the clients and their data, and not
+// whether the drill passed. For example, a drill that demonstrates data loss passes with a red headline.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import {
