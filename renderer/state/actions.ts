@@ -1,4 +1,5 @@
-// The actions that the page performs on the cluster. Each sends a request to the engine and reports the result.
+// The actions that the user can perform on the displayed cluster. Most of them send a request to the engine and show a
+// notice if it fails.
 
 import type { Bridge, InputOf } from '../../main/contract/contract.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
@@ -48,8 +49,8 @@ export class ClusterActions {
   readonly #showsFaults: () => boolean;
 
   /**
-   * `showsFaults` returns true if the current screen already has a Heal button for each fault. The notice about a new
-   * fault then omits its own Heal button.
+   * `showsFaults` returns whether the current screen already has a Heal button for each injected fault. If so, the
+   * notice about a new fault omits its own Heal button.
    */
   constructor(bridge: Bridge, notices: Notifier, showsFaults = () => false) {
     this.#showsFaults = showsFaults;
@@ -84,8 +85,8 @@ export class ClusterActions {
   }
 
   /**
-   * Cancels the reassignments that were started for adding or removing a broker. If they have already failed, it clears
-   * the error. Completed reassignments are not reverted.
+   * Cancels the reassignments that were started for adding or removing a broker, or clears their error if they have
+   * failed. Completed reassignments are not reverted.
    */
   async cancelMoves(): Promise<void> {
     await this.#requestOrNotify('broker.cancelMoves', {}, 'The replica moves could not be stopped');
@@ -110,12 +111,12 @@ export class ClusterActions {
     await this.#requestOrNotify('fault.add', { fault }, 'The message could not be held');
   }
 
-  /** Discards the protocol message that a hold fault has intercepted. */
+  /** Discards the protocol message that was intercepted by `holdMessage`. */
   async dropMessage(faultId: string): Promise<void> {
     await this.#requestOrNotify('fault.drop', { faultId }, 'The message could not be dropped');
   }
 
-  /** Clears and adds faults in a single request. Returns false if it was refused. */
+  /** Removes some injected faults and adds others in a single request. Returns false if the request failed. */
   async replaceFaults(clear: string[], add: Fault[]): Promise<boolean> {
     const reply = await this.#requestOrNotify('fault.replace', { clear, add }, 'The network could not be changed');
     return reply !== undefined;

@@ -1,5 +1,6 @@
 // Imports the preferences and schemas that earlier versions stored in localStorage. The old keys are left in place for
-// those versions. A marker key prevents a second import, which would restore schemas that the user has deleted.
+// those versions. A flag in localStorage prevents a second import, which would restore schemas that the user has
+// deleted.
 
 import * as v from 'valibot';
 import type { PreferenceImport } from './preference-store.svelte.ts';

@@ -27,7 +27,7 @@ const shrunk = (partition: number): JournalEntry => ({
   leaderEpoch: 5,
 });
 
-test('groups interleaved events into one burst per kind', () => {
+test('groups interleaved events by kind', () => {
   const events = [killed, shrunk(0), elected(0, 1), shrunk(1), elected(1, 3)].map((entry, index) =>
     testEvent(index, index === 0 ? 0 : 1_000 + index, entry),
   );
@@ -43,11 +43,11 @@ test('groups interleaved events into one burst per kind', () => {
   ]);
 });
 
-test('starts a new burst for an event of the same kind that occurs much later', () => {
+test('does not group events of the same kind that are far apart in time', () => {
   expect(groupIntoBursts([testEvent(0, 0, shrunk(0)), testEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
 });
 
-test('a burst of events keeps its key when more events are added', () => {
+test('a group of events keeps its key when more events are added', () => {
   const first = testEvent(0, 0, shrunk(0));
   const [alone] = groupIntoBursts([first], all);
   const [grown] = groupIntoBursts([first, testEvent(1, 20, shrunk(1))], all);
@@ -92,7 +92,7 @@ test("counts a broker crash as a fault, but does not count a killed broker's exi
   ]);
 });
 
-test('merges repeated errors of one client into one burst', () => {
+test('groups the repeated errors of one client', () => {
   const error: JournalEntry = {
     kind: 'client.error',
     client: 'producer',
@@ -139,7 +139,7 @@ test('describeLatestEvent describes a fault without mentioning the time since th
   ).toBe('Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.');
 });
 
-test('describeLatestEvent gives the length of a write outage only if it differs from the time since the fault', () => {
+test('describeLatestEvent mentions how long writes were blocked only if that differs from the time since the fault', () => {
   const sentenceFor = (unavailableMs: number) =>
     describeLatestEvent([
       testEvent(0, 0, killed),

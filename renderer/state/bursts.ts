@@ -1,10 +1,11 @@
-// Groups journal events for display. It identifies faults, measures how long after a fault other events occurred, and
-// merges related events into bursts, so that fifty simultaneous leader changes take one line.
+// Prepares cluster events for display. Related events that are close in time are merged into a group called a burst, so
+// that fifty simultaneous leader changes take one line. This module also measures how long after a broker fault an
+// event occurred.
 
 import type { JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import { type EventFamily, eventFamilyOf } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
-/** Maximum gap between consecutive events of one burst. */
+/** The maximum gap between consecutive events of one burst, for most kinds of events. */
 const burstGapMs = 150;
 /** A longer gap for client errors and denied votes, which repeat at the retry interval. */
 const retryGapMs = 1_500;
@@ -24,13 +25,13 @@ export type EventBurst = {
   readonly key: string;
   /** The events in time order. */
   readonly events: readonly [JournalEvent, ...JournalEvent[]];
-  /** Time since the preceding fault, or null if there was no recent fault. */
+  /** The time from the preceding fault to the burst's first event, or null if there was no recent fault. */
   readonly sinceFaultMs: number | null;
 };
 
 type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; sinceFaultMs: number | null };
 
-/** Groups `events` into bursts. Both the input and the result are ordered oldest first. */
+/** Groups the events of the `shown` categories into bursts. Both the input and the result are ordered oldest first. */
 export function groupIntoBursts(
   events: readonly JournalEvent[],
   shown: ReadonlySet<EventFamily>,
@@ -57,17 +58,17 @@ export function groupIntoBursts(
   return bursts;
 }
 
-/**
- * Returns the time from `fault` to `event`, or null unless the event falls within `faultTimingWindowMs` after the
- * fault.
- */
+/** Returns the time from `fault` to `event`, or null if the event is not within `faultTimingWindowMs` after a fault. */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = eventTimeMs(event) - eventTimeMs(fault);
   return since >= 0 && since <= faultTimingWindowMs ? since : null;
 }
 
-/** Tracks the latest fault in a stream of journal events. A fault is a kill, stop, freeze or crash of a broker. */
+/**
+ * Tracks the latest fault in a stream of cluster events. Here, a fault means that a broker process was killed, stopped
+ * or paused, or that it crashed.
+ */
 export class LatestFaultTracker {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
@@ -82,7 +83,10 @@ export class LatestFaultTracker {
     return newest;
   }
 
-  /** Whether the entry is a fault. This updates internal state, so call it exactly once per event, in order. */
+  /**
+   * Whether the entry is a fault. This updates internal state, so pass every event once and in order, either to this
+   * method or to `before`.
+   */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {
       case 'process.killed':
@@ -103,7 +107,9 @@ export class LatestFaultTracker {
   }
 }
 
-/** Returns the key and maximum time gap by which an event is grouped, or null if it is never grouped. */
+/**
+ * Returns the event's grouping key and the maximum time gap within its burst, or null if the event is never grouped.
+ */
 function groupingOf({ source, entry }: JournalEvent): { key: string; gapMs: number } | null {
   const key = `${source} ${entry.kind}`;
   switch (entry.kind) {

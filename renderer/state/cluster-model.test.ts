@@ -18,7 +18,7 @@ test('sorts partitions by number and lists user topics first', () => {
   expect(model.partitions.get('orders')?.map((partition) => partition.partition)).toEqual([0, 1]);
 });
 
-test('keeps the identity of objects that a delta does not change', () => {
+test('reuses the objects that a delta does not change', () => {
   const before = buildClusterModel(
     testClusterView({
       topics: [testTopic('orders', 2), testTopic('payments', 1)],

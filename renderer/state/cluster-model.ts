@@ -1,6 +1,5 @@
-// The renderer's copy of the cluster as one immutable value: applyDelta(model, delta) → model. Objects that a delta
-// does not change keep their identity, so only the changed parts are redrawn and a paused view is simply an older
-// value.
+// The renderer's copy of the cluster state, as one immutable value. `applyDelta` returns a new model that reuses the
+// unchanged objects, so only the changed parts are redrawn. A paused view simply keeps an older model.
 
 import {
   type BrokerView,

@@ -10,7 +10,9 @@ import { isUnreachable } from './cluster-status.ts';
 import { ResponseCache } from './response-cache.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
-/** The data is marked stale after this long without a delta. */
+/**
+ * The data is marked stale after this long without an update. For an external cluster, the polling interval is added.
+ */
 const staleAfterMs = 3_000;
 const clockTickMs = 100;
 const snapshotRetryMs = 1_000;
@@ -95,8 +97,8 @@ export class ClusterState {
   }
 
   /**
-   * The time to add to the engine's timestamps to estimate their current value. It is the age of the data while the
-   * view is live, and 0 otherwise.
+   * The time by which to advance the engine's clocks and timers to estimate their current values. It is the age of the
+   * data while the view is live, and 0 otherwise.
    */
   get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;

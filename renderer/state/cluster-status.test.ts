@@ -3,7 +3,7 @@ import { buildClusterModel } from './cluster-model.ts';
 import { clusterStatus } from './cluster-status.ts';
 import { testPartition, testClusterView } from './fixtures.test-data.ts';
 
-test('the cluster is degraded if under-replicated, and unavailable without a controller or partition leader', () => {
+test('reports under-replication as degraded, and a missing controller or partition leader as unavailable', () => {
   expect(clusterStatus(buildClusterModel(testClusterView()))).toBe('ready');
   expect(
     clusterStatus(

@@ -47,5 +47,5 @@ export type Page = Omit<AppState, 'notices'> & {
 
 export const [getPage, setPage] = createContext<Page>();
 
-/** The current cluster model. Only for components that are rendered after the first snapshot has arrived. */
+/** The current cluster model. Use it only in components that are rendered after the first snapshot has arrived. */
 export const [getModel, setModel] = createContext<{ readonly current: ClusterModel }>();

@@ -1,11 +1,11 @@
-// Validates a form with the engine once the user pauses typing.
+// Debounces requests to the engine, for example to validate a form once the user pauses typing.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
 /**
- * Sends a request after `delayMs` and reports its result. Returns a cancel function for an effect to return. After it
- * is called, no request is sent and a late response is ignored.
+ * Sends a request after `delayMs` and reports its result. The returned function cancels the request or, if it was
+ * already sent, ignores its response. Use that function as the cleanup of an effect.
  */
 export function requestDebounced<Response>(
   delayMs: number,

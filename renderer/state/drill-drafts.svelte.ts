@@ -1,4 +1,5 @@
-// Edited drill files. They are kept while a drill runs or another cluster is shown, and across restarts.
+// The user's edits to drill files (scripted failure scenarios). The drafts are stored in `UnsavedInput`, so they
+// outlive the editor.
 
 import { drillCharactersMax } from '../../main/contract/drill-source.ts';
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
@@ -6,7 +7,7 @@ import { formatCount } from '../text/format.ts';
 
 export type DrillDraft = {
   readonly source: string;
-  /** Summary of the last valid version of the file, or null if it has never been valid. */
+  /** Summary of the last version that passed validation since the page was loaded, or null if there is none. */
   readonly summary: DrillSummary | null;
   readonly problems: readonly string[];
 };

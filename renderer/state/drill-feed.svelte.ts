@@ -1,4 +1,5 @@
-// Tracks the running drill. Its history is requested on connect, and updates are pushed.
+// Tracks the progress of the current drill (a scripted failure scenario). The progress so far is requested on connect,
+// and the engine pushes later updates.
 
 import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
@@ -7,14 +8,14 @@ import { DrillDrafts } from './drill-drafts.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 
 /**
- * Limits on the chart samples and timeline marks kept for an on-call incident. An incident can run for a long time, so
- * the oldest are dropped.
+ * Limits on the chart samples and timeline entries kept for a simulated on-call incident. An incident can run for a
+ * long time, so the oldest are dropped.
  */
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 
 export class DrillFeed {
-  /** The current or most recently finished run, or null if there has been none. */
+  /** The current or most recently finished run, or null if the page knows of none. */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;
   readonly #link: EngineLink;
@@ -44,10 +45,10 @@ export class DrillFeed {
     try {
       const { current } = await this.#link.bridge.request('drill.runs', {});
       if (current !== null) this.run = current;
-      // The engine has no current run, so the run shown here ended while the page was disconnected.
+      // The engine has no current run, so mark any run that is still shown as finished.
       else if (this.run !== null) this.run = { ...this.run, isOver: true };
     } catch {
-      // The connection was lost again. The request is repeated on reconnect.
+      // The request failed, usually because the connection was lost. It is repeated on reconnect.
     }
   }
 

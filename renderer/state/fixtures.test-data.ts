@@ -1,4 +1,4 @@
-// Small cluster views for the unit tests of this folder.
+// Builders for the cluster views, topics, partitions and events that unit tests use.
 
 import type { ClusterView, JournalEntry, JournalEvent, PartitionView, TopicView } from '../../main/contract/views.ts';
 

@@ -1,4 +1,4 @@
-// Decides which of a form's values are stored, and which stored values are restored. Pure.
+// Pure functions that decide which of a form's values are stored, and which stored values are restored.
 
 import * as v from 'valibot';
 
@@ -32,7 +32,11 @@ export function mayContainSecret(text: string): boolean {
   return secretPatterns.some((pattern) => pattern.test(text));
 }
 
-/** Returns the values that differ from the form's defaults and are safe to store, or null if there are none. */
+/**
+ * Returns the values that differ from the form's defaults, or null if there are none to store. Oversized values and
+ * strings that appear to contain a secret are left out. Strings nested in arrays or objects are not checked for
+ * secrets.
+ */
 export function inputToStore(defaults: FormValues, current: FormValues): FormValues | null {
   const entries = Object.entries(current).filter(([name, value]) => {
     const json = JSON.stringify(value ?? null);
@@ -42,7 +46,9 @@ export function inputToStore(defaults: FormValues, current: FormValues): FormVal
   return entries.length === 0 ? null : Object.fromEntries(entries);
 }
 
-/** Applies the stored values one by one, so that an invalid value loses only its own field. */
+/**
+ * Applies the stored values one by one, so that an invalid value does not prevent the other fields from being restored.
+ */
 export function mergeStoredInput<Values extends FormValues>(
   schema: v.GenericSchema<unknown, Values>,
   defaults: Values,

@@ -33,7 +33,7 @@ export function rememberForm<Values extends FormValues>(
     if (isRestored || !store.isLoaded) return;
     isRestored = true;
     const stored = store.get<FormValues | null>(entry, v.record(v.string(), v.unknown()), null);
-    // Input that was typed before the preferences arrived takes precedence.
+    // Do not overwrite input that the user typed before the preferences were loaded.
     const isUntouched = JSON.stringify(read()) === JSON.stringify(defaults);
     if (stored !== null && isUntouched) write(mergeStoredInput(schema, defaults, stored));
   };

@@ -22,7 +22,7 @@ export class GenerationRun {
   failed = $state(0);
   /** Error message of the latest failure. It is cleared by the next successful batch. */
   problem = $state<string | null>(null);
-  /** Measured write rate over the last `rateOverMs`, or null until it is known. */
+  /** The measured records per second over the last `rateOverMs`, or null until there are two samples. */
   perSecond = $state<number | null>(null);
   isRunning = $state(true);
   tookMs = $state(0);
@@ -97,7 +97,7 @@ export class GenerationRuns {
     this.#bridge = bridge;
   }
 
-  /** Starts a run, replacing any existing run for the topic. Throws if the cluster refuses the first message. */
+  /** Starts a run, replacing any existing run for the topic. Throws if the request for the first message fails. */
   async start(choices: GenerationOptions): Promise<void> {
     const run = new GenerationRun(this.#bridge, choices);
     await run.begin();

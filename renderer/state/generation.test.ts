@@ -26,7 +26,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a run keeps to its rate and duration, and numbers its messages consecutively', async () => {
+test('a run writes at the requested rate for the requested duration, and numbers messages consecutively', async () => {
   const { asked, generations } = engine();
   const started = generations.start({ topic: 'orders', plan, perSecond: 100, forMs: 2000 });
   await vi.advanceTimersByTimeAsync(1900);

@@ -10,22 +10,22 @@ function reopened(hash: string, workspacesThen = [home, other]): string | null {
   return route && writeRoute(route);
 }
 
-test('the cluster, screen and tab are reopened', () => {
+test('reopens the last cluster, screen and tab', () => {
   expect(reopened('#/@orders-dev/topics/a?tab=configs')).toBe('#/@orders-dev/topics/a?tab=configs');
 });
 
-test('dialogs, message filters and oversized addresses are not reopened', () => {
+test('does not reopen dialogs, message filters or the query of an oversized URL', () => {
   expect(reopened('#/groups/billing?reset=open&tab=lag')).toBe('#/groups/billing?tab=lag');
   expect(reopened('#/messages/orders?where=x')).toBe('#/messages');
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
 });
 
-test('a route is not reopened if its cluster no longer exists or is no longer the default', () => {
+test('does not reopen a route whose cluster was removed or is no longer the default cluster', () => {
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });
 
-test('the source filter of the Events screen is reopened, but the text of an opened file is not', () => {
+test('keeps the source parameter on the Events screen, but drops it where it holds file contents', () => {
   expect(reopened('#/events?source=broker-1')).toBe('#/events?source=broker-1');
   expect(reopened('#/drills?source=steps')).toBe('#/drills');
   expect(reopened('#/workspaces?projectFile=highwater.yaml&source=topics')).toBe('#/workspaces');

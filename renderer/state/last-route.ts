@@ -7,8 +7,8 @@ import { readRoute, type Route, writeRoute } from './route.ts';
 
 export const lastRoutePreferenceName = 'lastRoute';
 /**
- * The last route as it is stored. A hash without a workspace id refers to the cluster that the app was started with, so
- * `home` records that cluster's data directory.
+ * The stored form of the last route. A URL hash without a workspace id refers to the cluster that the app was started
+ * with. That cluster can differ between starts, so `home` records its data directory.
  */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
@@ -35,7 +35,7 @@ export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute
   return { hash, home: homeOf(workspaces) };
 }
 
-/** Returns null if nothing is remembered, or if the route belongs to a cluster that this app does not have. */
+/** Returns the remembered route, or null if there is none or its cluster is not available under that URL anymore. */
 export function routeToReopen(last: LastRoute | null, workspaces: Workspaces): Route | null {
   if (last === null) return null;
   const route = readRoute(last.hash);

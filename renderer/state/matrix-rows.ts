@@ -1,4 +1,5 @@
-// Computes the rows of the partition matrix and the health of partitions, topics and brokers.
+// Computes the rows of the partition matrix (the table of partitions by broker) and the health of partitions, topics
+// and brokers.
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
 import { formatCount } from '../text/format.ts';
@@ -8,7 +9,7 @@ export type ReplicaMatrixRow =
   | { readonly kind: 'topic'; readonly key: string; readonly topic: TopicView; readonly folded: boolean }
   | { readonly kind: 'partition'; readonly key: string; readonly topic: string; readonly partition: number };
 
-/** A filter on partition health. `offline` means that the partition has no leader. */
+/** A filter on partition health. `offline` means that the partition has no leader or that its leader is offline. */
 export type HealthFilter = 'all' | 'under-replicated' | 'offline';
 
 /** Parses the `show` URL parameter. */
@@ -47,8 +48,8 @@ export function buildReplicaMatrixRows(
   const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // Skip a hidden internal topic, unless a health filter is selected or its name contains the first word of the text
-    // filter.
+    // Internal topics are hidden by default, but are still considered when a health filter is selected or when the
+    // topic's name contains the first search word.
     if (
       topic.internal &&
       !choice.showInternal &&
@@ -105,7 +106,9 @@ export function isLeaderless(partition: PartitionView): boolean {
   return hasNoLeaderInMetadata(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
 }
 
-/** Uses Kafka's definition: replicas that a reassignment is adding do not count as missing. */
+/**
+ * Whether the ISR is smaller than the replica set. As in Kafka, replicas that a reassignment is adding are not counted.
+ */
 export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionView): boolean {
   return inSyncReplicas.length < replicas.length - (move?.adding.length ?? 0);
 }

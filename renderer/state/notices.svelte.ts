@@ -1,4 +1,4 @@
-// Toast notifications that report the result of an action (with an optional undo button) or why it was refused.
+// Toast notifications for successful actions, warnings and errors.
 
 import type { Bridge, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';
@@ -16,7 +16,10 @@ export type Notice = {
 /** The interface through which components show notices. */
 export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
 
-/** Returns a request function that reports a refusal as a notice titled `whatFailed` and then resolves to undefined. */
+/**
+ * Returns a function that sends a request. If the request fails, that function shows an error notice and resolves to
+ * undefined.
+ */
 export function createRequestOrNotify(bridge: Bridge, notices: Notifier) {
   return async <Name extends Endpoint>(
     endpoint: Name,
@@ -50,7 +53,9 @@ export class Notices {
     setTimeout(() => (this.#isHeld ? this.#overdue.add(id) : this.dismiss(id)), doneForMs);
   }
 
-  /** Shows a warning about an event that the user did not cause. It has no timeout, because the user may be away. */
+  /**
+   * Shows a warning that replaces any notice with the same subject. It has no timeout, because the user may be away.
+   */
   warn(title: string, detail: string, action: Notice['action'], subject: string): void {
     this.list = this.list.filter((notice) => notice.subject !== subject);
     this.#add({ tone: 'warning', title, detail, action, subject });
@@ -81,7 +86,7 @@ export class Notices {
     this.list = this.list.filter((notice) => notice.id !== id);
   }
 
-  /** Removes the notices that have an action and match `isOver`. */
+  /** Removes the notices that have an action button and for which `isOver` returns true. */
   withdraw(isOver: (notice: Notice) => boolean): void {
     this.list = this.list.filter((notice) => notice.action === null || !isOver(notice));
   }
@@ -105,8 +110,8 @@ export class Notices {
 }
 
 /**
- * Shows the notices of one cluster's page. Leaving the page removes its notices that have a button, because the button
- * could act on the wrong cluster or open a confirmation that is not displayed. Notices that arrive after leaving are
+ * Shows the notices of one cluster's page. When the user leaves the page, its notices with a button are removed,
+ * because the button could act on the wrong cluster or open a confirmation that is not displayed. Later notices are
  * prefixed with the cluster's name.
  */
 export class ClusterNotices implements Notifier {

@@ -21,7 +21,7 @@ test('keeps an error notice while success notices are evicted or expire', () => 
   expect(titles(notices)).toHaveLength(1);
 });
 
-test('keeps a warning until it is replaced or its page is left', () => {
+test("keeps a warning until a newer one replaces it or the user leaves the cluster's page", () => {
   const all = new Notices();
   const page = new ClusterNotices(all, () => 'staging');
   for (const title of ['Group a has stalled', 'Group a has stopped']) {
@@ -50,7 +50,7 @@ test('does not dismiss a success notice while it is hovered or focused', () => {
   expect(titles(notices)).toHaveLength(0);
 });
 
-test("leaving a cluster's page removes its undo notices, and later notices name the cluster", () => {
+test("leaving a cluster's page removes notices with an undo button and prefixes later notices with the cluster name", () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
   const back = { label: 'Start broker 1', run: () => undefined };

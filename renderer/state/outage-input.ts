@@ -9,9 +9,8 @@ import { quorumVoterIds } from './quorum-voters.ts';
 /**
  * Builds the outage predictor's input from the cluster model.
  *
- * The model lacks eligible leader replicas and `unclean.leader.election.enable`. The prediction is therefore "unknown"
- * for a partition that loses its whole ISR but keeps another replica. The Health screen fetches both values, so it can
- * predict that case.
+ * The model lacks the eligible leader replicas and `unclean.leader.election.enable`, so the prediction can be "unknown"
+ * for a partition that loses its whole ISR. The Health screen fetches both values and does not use this function.
  */
 export function toOutageInput(model: ClusterModel): OutageCluster {
   const brokers = model.brokers.map((broker) => ({

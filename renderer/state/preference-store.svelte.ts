@@ -1,4 +1,4 @@
-// The page's copy of the preferences of one scope, which is the app or a cluster. A change applies immediately and is
+// The page's copy of either the app-wide preferences or one cluster's preferences. A change applies immediately and is
 // sent to the engine in the background. Changes made while disconnected are sent after reconnecting.
 
 import { untrack } from 'svelte';
@@ -8,7 +8,9 @@ import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
 import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
 
-/** The minimum interval between saves while the user types, because the engine syncs a file to disk for each write. */
+/**
+ * Writes are throttled to this interval while the user types, because the engine syncs a file to disk for each write.
+ */
 const writeIntervalMs = 300;
 
 /**
@@ -29,7 +31,10 @@ type Options = {
 };
 
 export class PreferenceStore {
-  /** Whether the first request for the stored preferences has finished. If the request failed, the defaults apply. */
+  /**
+   * Whether the initial read of the stored preferences has finished. It is also true if the engine returned an error,
+   * in which case the defaults apply.
+   */
   isLoaded = $state(false);
   /** Resolves when `isLoaded` becomes true. */
   readonly loaded: Promise<void>;
@@ -54,7 +59,10 @@ export class PreferenceStore {
     this.loaded = new Promise((resolve) => (this.#resolveLoaded = resolve));
   }
 
-  /** Loads the preferences once connected. Returns a function that sends pending changes and stops. */
+  /**
+   * Loads the preferences once connected. The returned function sends any pending changes and stops watching the
+   * connection.
+   */
   follow(): () => void {
     const stop = this.#options.link.watch(({ phase }) => {
       this.#isConnected = phase === 'connected';

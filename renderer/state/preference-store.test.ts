@@ -50,7 +50,7 @@ function oldBrowser() {
   return { localStorage: { getItem, setItem: (key: string, value: string) => void items.set(key, value) } };
 }
 
-test('rapid changes are coalesced, and the next page sees the last one', async () => {
+test('coalesces rapid changes, and a newly opened page reads the latest value', async () => {
   const { openPage, state } = fakeEngine();
   const store = await openPage();
   for (const text of ['a', 'ab', 'abc', 'abcd']) store.set('text', text);
@@ -59,7 +59,7 @@ test('rapid changes are coalesced, and the next page sees the last one', async (
   expect((await openPage()).get('text', v.string(), '')).toBe('abcd');
 });
 
-test('a change that a disconnect interrupted is sent after reconnecting', async () => {
+test('resends a change after reconnecting if a disconnect interrupted the write', async () => {
   const { openPage, state, stored, reconnect } = fakeEngine();
   const store = await openPage();
   state.refusal = 'DISCONNECTED';

@@ -8,7 +8,7 @@ export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
 export type ClusterViewName = 'stage' | 'table';
 
-/** The editor for entering values that are encoded with a schema. */
+/** The editor for entering values that are encoded with a schema: JSON text or a form. */
 export type ValueEditor = 'json' | 'form';
 
 const messageFiltersMax = 30;
@@ -55,7 +55,10 @@ export class Preferences {
     this.#store.set('showInternal', value);
   }
 
-  /** Reduces motion even if the operating system does not request it. The system's setting always applies. */
+  /**
+   * Whether the user has turned on reduced motion in the app. Motion is also reduced if the operating system requests
+   * it.
+   */
   get reduceMotion(): boolean {
     return this.#store.get('reduceMotion', v.boolean(), false);
   }
@@ -114,7 +117,7 @@ export class Preferences {
     return this.systemDark ? 'dark' : 'light';
   }
 
-  /** Applies the preferences to the document. Call it inside an effect root. */
+  /** Applies the theme, density and motion preferences to the document. Call it inside an effect root. */
   apply(): void {
     const query = matchMedia('(prefers-color-scheme: dark)');
     this.systemDark = query.matches;

@@ -1,4 +1,5 @@
-// Tracks the running or latest probe and the saved probes. They are requested on connect, then updated by push.
+// Tracks the current and the saved probes. A probe tests the user's own program against injected faults. The engine
+// pushes the current probe's progress, and the saved list is reloaded on connect and when a probe ends.
 
 import type { ProbeSummary, ProbeView } from '../../main/contract/probe-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
@@ -37,10 +38,10 @@ export class ProbeFeed {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;
       if (current !== null) this.current = current;
-      // The engine has no current probe, so the probe shown here ended while the page was disconnected.
+      // The engine has no current probe, so mark any probe that is still shown as finished.
       else if (this.current !== null) this.current = { ...this.current, isOver: true };
     } catch {
-      // The connection was lost again. The request is repeated on reconnect.
+      // The request failed, usually because the connection was lost. It is repeated on reconnect.
     }
   }
 }

@@ -1,5 +1,5 @@
-// Holds back destructive requests to a production cluster until the user has typed its name. All dialogs and menus send
-// their requests through the guarded link, so none can skip the confirmation.
+// Holds back destructive requests to a production cluster until the user has typed the cluster's name. The check wraps
+// the link to the engine, so individual dialogs and menus do not have to implement it.
 
 import { untrack } from 'svelte';
 import { endpointEffect } from '../../main/contract/changes.ts';

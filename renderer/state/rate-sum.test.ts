@@ -11,7 +11,7 @@ test.each([
   expect(formatRateSum(sumKnownRates(rates))).toBe(text);
 });
 
-test('combineRateSums returns a partial or unknown total if its inputs are partial or unknown', () => {
+test('combineRateSums is partial if some rates are unknown, and unknown if all are', () => {
   expect(formatRateSum(combineRateSums([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
   expect(formatRateSum(combineRateSums([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
 });

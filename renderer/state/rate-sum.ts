@@ -23,7 +23,10 @@ export function combineRateSums(sums: readonly RateSum[]): RateSum {
   return { perSecond, isPartial: isPartial || sums.some((sum) => sum.isPartial) };
 }
 
-/** Formats a sum as `40`, as `≥ 40` if it is partial, or as `—` if it is partial and the known part is zero. */
+/**
+ * Formats a sum. A complete sum looks like `40` and a partial one like `≥ 40`. A partial sum with no known traffic is
+ * shown as `—`.
+ */
 export function formatRateSum({ perSecond, isPartial }: RateSum): string {
   if (!isPartial) return formatRate(perSecond);
   return (perSecond ?? 0) === 0 ? unknown : `≥ ${formatRate(perSecond)}`;

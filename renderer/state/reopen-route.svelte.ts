@@ -1,4 +1,4 @@
-// Reopens the last route when the page is loaded without a URL hash, and stores every later route.
+// Reopens the last route when the page is loaded without a URL hash, and remembers the route as the user navigates.
 
 import { untrack } from 'svelte';
 import { lastRoutePreferenceName, lastRouteSchema, routeToRemember, routeToReopen } from './last-route.ts';
@@ -6,7 +6,7 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
-/** Reopens the last route and keeps it stored. Call it during component initialization. */
+/** Call this during component initialization, because it creates an effect. */
 export function rememberRoute(router: Router, store: PreferenceStore, workspaces: WorkspacesState): void {
   // The effect below depends on this flag instead of the workspace list, which changes every second.
   const isReady = $derived(store.isLoaded && workspaces.list !== null);

@@ -39,8 +39,8 @@ export class Router {
   }
 
   /**
-   * Replaces the whole route without adding a history entry. The query parameters are not marked as set by the user
-   * (see `isChosen`).
+   * Replaces the whole route without adding a history entry. Unlike `setQuery`, this does not mark the query parameters
+   * as trusted (see `isChosen`).
    */
   reopen(route: Route): void {
     this.route = route;
@@ -55,7 +55,7 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // Mark only the changed parameters as set by the user. The others may still come from an untrusted link.
+    // Mark only the changed parameters as trusted. The others may still come from a link.
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),

@@ -31,7 +31,7 @@ export class ClusterUiState {
   addBrokerOpen = $state(false);
   /** The broker for which the removal confirmation is open. */
   brokerToRemove = $state<number | null>(null);
-  /** The id of the broker for which ErrorFaultDialog is open, or null if it is closed. */
+  /** The broker for which the dialog that injects error responses is open, or null if it is closed. */
   brokerToFail = $state<number | null>(null);
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);

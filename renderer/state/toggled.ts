@@ -1,4 +1,4 @@
-/** Returns a copy of the set without the item if it was present, and with it otherwise. */
+/** Returns a copy of the set with the item's membership toggled. */
 export function toggled<Item>(set: ReadonlySet<Item>, item: Item): ReadonlySet<Item> {
   const next = new Set(set);
   if (!next.delete(item)) next.add(item);

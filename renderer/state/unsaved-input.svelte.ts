@@ -1,4 +1,5 @@
-// Unsaved user input that belongs to no single cluster. It survives a cluster switch and a restart of the app.
+// Unsaved user input that belongs to no single cluster. It survives a cluster switch. It also survives a restart of the
+// app, except for input that is too large or appears to contain a secret.
 
 import * as v from 'valibot';
 import type { DrillDraft } from './drill-drafts.svelte.ts';

@@ -1,4 +1,4 @@
-// A ring buffer of the last minute of workload rates, for the chart.
+// A ring buffer of the built-in workload's recent produce and consume rates, for its chart.
 
 import type { WorkloadView } from '../../main/contract/views.ts';
 

@@ -1,4 +1,4 @@
-// Actions on workspaces. Each sends a request to the engine and reports the result. Also tracks the open dialog.
+// Actions on workspaces (local clusters and saved connections), and the state of the dialog that is open for one.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -48,7 +48,7 @@ export class WorkspaceActions {
     await this.#requestOrNotify('workspaces.start', { id }, `${name} could not be started`);
   }
 
-  /** Connects by id, because a newly created connection may not be in the workspace list yet. */
+  /** Connects to an external cluster by id, because a newly created connection may not be in the workspace list yet. */
   async startById(id: string, name: string): Promise<void> {
     await this.#requestOrNotify('workspaces.start', { id }, `No connection to ${name}`);
   }

@@ -111,8 +111,8 @@ export function workspaceActionDisabledReason(
   const { state, figures, runBy, isAdopted } = workspace;
   const runs = figures !== null;
   /**
-   * A workspace that is still starting counts as in use. Connecting to an unresponsive address can keep it in that
-   * state for a while.
+   * Treat a workspace that is still starting as active. Connecting to an unresponsive address can keep it in that state
+   * for a while.
    */
   const isTaken = runs || state === 'starting';
   if (workspace.clone === 'building') return 'is being cloned';

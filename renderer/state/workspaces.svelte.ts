@@ -1,4 +1,5 @@
-// The list of workspaces. It is requested on connect, then updated by push.
+// The list of workspaces (local clusters and saved connections). It is requested on connect, and the engine pushes
+// later changes.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';

@@ -13,7 +13,10 @@ export function formatTime(wallMs: number): string {
   return isToday(wallMs) ? formatClock(wallMs).slice(0, -'.000'.length) : formatTimestamp(wallMs);
 }
 
-/** Formats a time today to the millisecond, and any other time as a date and time to the second. */
+/**
+ * Formats a timestamp. Today's times are shown with milliseconds and without a date. Other times are shown with a date
+ * and without milliseconds.
+ */
 export function formatTimestamp(wallMs: number): string {
   if (isToday(wallMs)) return formatClock(wallMs);
   const at = shiftToSelectedZone(wallMs);

@@ -1,4 +1,4 @@
-// Labels and descriptions for external clusters: environments, security protocols and login methods.
+// User-facing text for external clusters, such as the labels of environments, security protocols and login methods.
 
 import type {
   Environment,

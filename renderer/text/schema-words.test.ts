@@ -11,7 +11,7 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(parseSchemaReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
 });
 
-test('a subject is described as using the default compatibility level only if it has no settings of its own', () => {
+test('a subject follows the default compatibility level only when the subject has no other settings', () => {
   expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(compatibilityOverrideRemovedText('orders', other)).toBe(

@@ -1,4 +1,4 @@
-// Labels and descriptions for schema types and compatibility levels.
+// Labels and descriptions for schema types and compatibility levels, and a parser for schema references.
 
 import type { CompatibilityLevel, SchemaKind, SubjectView } from '../../main/contract/endpoints/schemas.ts';
 import { unknown } from './format.ts';
@@ -26,7 +26,7 @@ export function describeCompatibility(level: string): string {
 type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
 
 /**
- * Describes a subject's effective compatibility level. The second argument is the registry's global level, or null if
+ * Describes a subject's effective compatibility level. `globalLevel` is the registry's default level, or null if it is
  * unknown.
  */
 export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLevel: string | null): string {
@@ -36,8 +36,8 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLe
 }
 
 /**
- * Returns the notice to show after a subject's own compatibility level is removed. The second argument holds the levels
- * that the registry reports after the removal.
+ * Returns the notice to show after a subject's own compatibility level is removed. `now` holds the levels that the
+ * registry reports after the removal.
  */
 export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;

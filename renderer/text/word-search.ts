@@ -2,7 +2,10 @@
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll('-', ' ').replaceAll('’', "'");
 
-/** Whether `text` contains every word of `search`, in any order. Case and hyphens are ignored. */
+/**
+ * Whether `text` contains every word of `search` as a substring, in any order. Case is ignored, and hyphens count as
+ * spaces.
+ */
 export function containsEveryWord(text: string, search: string): boolean {
   const searched = normalize(text);
   return normalize(search)

@@ -1,4 +1,4 @@
-<!-- A form field that shows all of its few options at once, with a description of the selected option below. -->
+<!-- A labeled form field that shows a few options side by side, with an optional description below. -->
 <script lang="ts" generics="Value extends string">
   import Segmented, { type SegmentedControlOption } from './Segmented.svelte';
 

@@ -7,7 +7,9 @@
     search?: string;
     /** Whether to color the text as JSON. By default, this is guessed from the start of the text. */
     isJson?: boolean | undefined;
-    /** The maximum number of JSON tokens to color. The default is enough for a table cell. */
+    /**
+     * The maximum number of JSON tokens to color, and of matches to highlight. The default is enough for a table cell.
+     */
     countMax?: number;
   };
   const { text, search = '', isJson, countMax = 32 }: Props = $props();

@@ -5,8 +5,8 @@
 <script lang="ts">
   const { text }: { text: string } = $props();
   /**
-   * The length from which a name's suffix is kept visible. Shorter names are rendered as plain text, because they fit
-   * wherever this component is used.
+   * Names with at least this many characters keep their suffix visible when truncated. Shorter names are rendered as
+   * ordinary text.
    */
   const longFrom = 24;
   const end = $derived(Math.max(0, text.lastIndexOf('-')));

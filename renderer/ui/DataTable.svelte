@@ -10,11 +10,13 @@
     readonly label: string;
     /** Shows the column label only to screen readers, for cells that are self-explanatory. */
     readonly hidesLabel?: boolean;
-    /** Minimum width in pixels. Columns with `grow` share the remaining space. */
+    /**
+     * The minimum width in pixels, unless the user resizes the column. Columns with `grow` share the remaining space.
+     */
     readonly width: number;
     readonly grow?: boolean;
     readonly align?: 'start' | 'end';
-    /** Tooltip of the header, which explains where the values come from and how exact they are. */
+    /** The header's tooltip, for example to explain where the values come from. */
     readonly tip?: string;
     readonly text?: (row: Row) => string;
     /** Truncates long text in the middle, so that the part after its last hyphen stays visible. */
@@ -54,22 +56,31 @@
     label: string;
     sort?: TableSortOrder | null;
     selectedKey?: string | number | null;
-    /** Called when a click or the keyboard changes the active row. */
+    /** Called when the user selects a row with a click or the keyboard. */
     onselect?: (row: Row) => void;
     /** Called when `x` is pressed on the active row, to toggle it in a multiple selection. */
     onmark?: (row: Row) => void;
-    /** Called when a row is opened with Enter or a click. If `onselect` is set, opening a row takes a double click. */
+    /**
+     * Called when the user opens a row with Enter, the context menu or a click. If `onselect` is set, a double click is
+     * needed instead of a click.
+     */
     onopen?: (row: Row) => void;
     tone?: (row: Row) => 'lost' | 'degraded' | 'muted' | null;
     /** Row height in pixels at compact density. */
     rowHeight?: number;
-    /** Keeps the visible rows in place when new rows are inserted at the top. */
+    /**
+     * Keeps the visible rows in place when new rows are inserted at the top, provided that the user has scrolled down
+     * or selected a row.
+     */
     keepPlace?: boolean;
     /** Called with the rendered rows whenever they change. */
     onview?: (rows: readonly Row[]) => void;
     /** A position to scroll to once, as soon as its row exists. */
     returnTo?: TableScrollAnchor | null;
-    /** Called with the scroll position when the table scrolls, or with null when it is at the top. */
+    /**
+     * Called with the current scroll position, so that the parent can restore it through `returnTo`. The position is
+     * null at the top.
+     */
     onplace?: (place: TableScrollAnchor | null) => void;
     /**
      * Returns extra items for a row's context menu. The table adds the Copy items itself, and Open if `onopen` is set.
@@ -177,7 +188,7 @@
   const leastWidth = $derived(sumOf(fitting));
   const rowId = (index: number): string => `${uid}-row-${index}`;
 
-  /** Scrolls to the top, where the table keeps showing the newest rows. */
+  /** Clears the active row and scrolls to the top, where new rows appear. */
   export function follow(): void {
     activeKey = null;
     // Set `scrollTop` without waiting for the scroll event. Otherwise rows that arrive before that event would restore

@@ -1,5 +1,6 @@
 <!--
-  A modal dialog that traps focus and restores it on close. After any input, clicking outside no longer closes it.
+  A modal dialog that traps focus and restores it on close. Once the user has edited an input field, clicking outside
+  no longer closes the dialog.
 -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';

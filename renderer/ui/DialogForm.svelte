@@ -16,10 +16,10 @@
   import RefusalBox from './RefusalBox.svelte';
 
   type Props = {
-    /** Errors thrown by this handler are displayed in the form. */
+    /** Errors thrown by this handler are displayed in the form, or as a notice if the form has been closed. */
     onsubmit?: () => void | Promise<void>;
     onclose: () => void;
-    /** Label of the submit button. If omitted, the form has only a close button. */
+    /** Label of the submit button. If omitted, the form has no submit button. */
     submit?: string;
     /** Label of the submit button while the request is pending. */
     submitting?: string;

@@ -20,7 +20,7 @@
     width?: number;
     /** Whether the current input is valid. Only needed outside forms, which check their fields on submit. */
     fits?: boolean;
-    /** Called with every valid value. */
+    /** Called when the user enters a valid value. The value is null for an empty optional field. */
     onchange?: (value: number | null) => void;
   };
   let {

@@ -8,7 +8,7 @@
 
   type Props = { title: string; crumbs?: readonly Breadcrumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
-  /** The length from which a title may be truncated. Shorter titles fit on every screen. */
+  /** Titles with at least this many characters may be truncated. */
   const longFrom = 40;
   const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
 </script>

@@ -1,4 +1,6 @@
-<!-- The context menu of a table's rows. It opens at the pointer, and adds copying to the row's own actions. -->
+<!--
+  The context menu of a table's rows. It lists the row's own actions, followed by items that copy the cell or the row.
+-->
 <script lang="ts">
   import { errorMessage } from '../../main/core/error-message.ts';
   import { getLateRefusalHandler } from './late-refusal.ts';

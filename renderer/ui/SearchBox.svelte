@@ -1,6 +1,6 @@
 <!--
-  A search box that filters a list. `/` focuses it. Escape clears it, or blurs it if it is empty. Enter and ArrowDown
-  move focus into the results.
+  A search box that filters a list. Escape clears the text, or removes focus if the box is already empty. ArrowDown
+  moves focus into the results.
 -->
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
@@ -12,7 +12,10 @@
     label: string;
     oninput: (value: string) => void;
     width?: number;
-    /** Whether `/` focuses this box. Only one box per screen may set it. */
+    /**
+     * Whether the `/` key focuses this box. It defaults to true, so set it to false on any additional search box of a
+     * screen.
+     */
     main?: boolean;
   };
   const { value, label, oninput, width = 220, main = true }: Props = $props();

@@ -38,9 +38,12 @@
     /** Restricts y-axis ticks to whole numbers, for counts. */
     whole?: boolean;
     height?: number;
-    /** The maximum length of the visible time window, which ends at the newest value. If null, all values are shown. */
+    /**
+     * The maximum length of the visible time window, which ends at the newest value. If null, all values are shown.
+     * Ignored if `elapsedMs` is set.
+     */
     spanMs?: number | null;
-    /** Expected interval between values. If set, the lines break where values are missing. */
+    /** The expected interval between values. If set, the lines break where no value arrived for several intervals. */
     everyMs?: number | null;
     /** Charts with the same key have synchronized cursors. */
     syncKey?: string;
@@ -117,7 +120,10 @@
     return [fromMs / 1000, (elapsedMs ?? 0) / 1000];
   }
 
-  /** The window starts at one minute and grows with the data, so that a short series is not squeezed into a corner. */
+  /**
+   * The minimum length of the time window, unless `spanMs` is shorter. The window grows with the data up to `spanMs`,
+   * so that a short series is not squeezed into a corner.
+   */
   const leastSeconds = 60;
   function windowOf(oldest: number, newest: number, spanSeconds: number): [number, number] {
     return [Math.max(newest - spanSeconds, Math.min(oldest, newest - leastSeconds)), newest];

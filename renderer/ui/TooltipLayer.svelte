@@ -9,7 +9,7 @@
   const { explainer }: { explainer: TooltipTermExplainer } = $props();
   const showAfterMs = 350;
   const margin = 8;
-  /** Truncate long text, such as a message value. The details panel shows the rest. */
+  /** Limits the tooltip's length for long text, such as a message value. */
   const charactersMax = 600;
   let text = $state<string | null>(null);
   let target: Element | null = null;

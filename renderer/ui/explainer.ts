@@ -1,4 +1,4 @@
-// The interface through which the tooltip explains words on the page.
+// Types for the explanations of Kafka terms that the tooltip shows.
 
 export type TermExplanation = {
   readonly title: string;

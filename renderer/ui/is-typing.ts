@@ -1,4 +1,4 @@
-// Whether a key press goes into a text field and must not trigger a shortcut.
+// Whether a key press goes to a form control or an editor, and therefore must not trigger a shortcut.
 
 export function isTyping(event: Event): boolean {
   // Editors are in a shadow root, where `event.target` would be the host element.

@@ -1,4 +1,5 @@
-// Svelte context for reporting a request's error when it arrives after its form was closed. WorkspaceShell sets it.
+// Svelte context for reporting an error that has no form to display it, for example because the form was closed before
+// the response arrived. WorkspaceShell sets it.
 
 import { createContext } from 'svelte';
 import type { ErrorResponse } from '../../main/contract/contract.ts';

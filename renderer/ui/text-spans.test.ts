@@ -22,7 +22,7 @@ test('a search match can span JSON tokens, ignores case, and treats regex charac
   expect(colored('İİ a.* abc', 'A.*', false)).toEqual(['match a.*']);
 });
 
-test('the spans concatenate to the text for every search', () => {
+test('the spans concatenate to the original text for any search text', () => {
   const text = '{"k":["<b>",12,true],"kk":"\\\\"}';
   for (let start = 0; start < text.length; start++) {
     for (let end = start; end <= text.length; end++) {
@@ -32,7 +32,7 @@ test('the spans concatenate to the text for every search', () => {
   }
 });
 
-test('a large value yields few spans, and matches beyond the colored part are still highlighted', () => {
+test('limits the number of spans for a large value, and still highlights a match after the last colored token', () => {
   const spans = splitIntoHighlightSpans(`[${'1,'.repeat(100_000)}"needle"]`, {
     isJson: true,
     search: 'needle',

@@ -1,5 +1,5 @@
 // Splits text into spans for JSON syntax colors and search highlights. The spans always concatenate to the input, and
-// their number is bounded, so that a large value cannot flood the page with elements. Pure.
+// their number is bounded, so that a large value cannot flood the page with elements.
 
 export type SpanKind = 'plain' | 'name' | 'string' | 'number' | 'literal' | 'match';
 export type TextSpan = { readonly text: string; readonly kind: SpanKind };
@@ -19,7 +19,10 @@ type Range = { readonly start: number; readonly end: number; readonly kind: Span
 /** The closing quote is optional, because previews are truncated. */
 const tokenPattern = /("[^"\\]*(?:\\.[^"\\]*)*"?)(\s*:)?|(-?\d[\d.eE+-]*)|true|false|null/g;
 
-/** Whether the text starts like a JSON object or array. Unlike parsing, this also works for a truncated value. */
+/**
+ * Guesses from the first characters whether the text is a JSON object or array. Unlike parsing, this also works for a
+ * truncated value.
+ */
 export function startsLikeJson(text: string): boolean {
   return /^\s*(?:\{\s*["}]|\[\s*[[\]{"\d-])/.test(text);
 }

@@ -23,7 +23,10 @@ export function visibleRowWindow(
   return { first: Math.min(first, end), end };
 }
 
-/** Returns the scroll position that fully reveals a row below a sticky header, or null if it is already visible. */
+/**
+ * Returns the scroll position that fully reveals a row below a sticky header, or null if the row is already fully
+ * visible.
+ */
 export function scrollTopToRevealRow(
   index: number,
   scrollTop: number,

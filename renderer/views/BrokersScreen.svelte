@@ -1,4 +1,4 @@
-<!-- The Brokers screen: the list, or one broker. -->
+<!-- The Brokers screen: the list of brokers, or the details of one broker. -->
 <script lang="ts">
   import BrokerDetailView from '../features/brokers/BrokerDetailView.svelte';
   import BrokerList from '../features/brokers/BrokerList.svelte';

@@ -1,4 +1,4 @@
-<!-- The Connectors screen: all connectors of the cluster's Kafka Connect workers, or one. -->
+<!-- The Connectors screen: the list of the cluster's Kafka Connect connectors, or the details of one connector. -->
 <script lang="ts">
   import ConnectorList from '../features/connect/ConnectorList.svelte';
   import ConnectorPage from '../features/connect/ConnectorPage.svelte';

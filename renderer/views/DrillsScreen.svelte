@@ -1,5 +1,6 @@
 <!--
-  The Drills screen: the drill library, on-call incidents, probes of the user's program, and current and saved runs.
+  The Drills screen: scripted failure scenarios (drills) and their runs, simulated on-call incidents, and fault tests
+  of the user's own program (probes).
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';

@@ -1,4 +1,7 @@
-<!-- The Events screen: the journal as a table, filtered by kind, source and text, with the causes of each event. -->
+<!--
+  The Events screen: a table of the cluster's events that can be filtered by kind, source and text, with a details
+  panel for the selected event.
+-->
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download';
   import ListFilter from '@lucide/svelte/icons/list-filter';

@@ -1,4 +1,4 @@
-<!-- The Groups screen: the list, or one group. -->
+<!-- The Groups screen: the list of groups, or the details of one group. -->
 <script lang="ts">
   import GroupDetailView from '../features/groups/GroupDetailView.svelte';
   import GroupList from '../features/groups/GroupList.svelte';

@@ -1,6 +1,6 @@
 <!--
-  The Health screen: the findings of a check, outage predictions for brokers and racks, and the checks that could not
-  run.
+  The Health screen: the results of the cluster's health check, and predictions and rehearsals of broker and rack
+  outages.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';

@@ -53,8 +53,8 @@
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
   const found = $derived(filterRequests(feed.requests, filter));
   /**
-   * While the user hovers over the list or has scrolled it down, this is the id of the newest request to show. Hiding
-   * newer requests keeps the rows from moving. Null otherwise.
+   * The id of the newest request to show while the user hovers over the list or has scrolled it down, and null
+   * otherwise. Hiding newer requests keeps the rows from moving.
    */
   let heldAt = $state<number | null>(null);
   let isHovered = $state(false);
@@ -94,7 +94,8 @@
   let requestsHeight = $state(Math.round(innerHeight * 0.66));
   let detailsWidth = $state(Math.max(400, Math.round(innerWidth * 0.34)));
   /**
-   * The waterfall's time scale follows the visible rows. Throttle it while scrolling, since a change redraws every bar.
+   * The time scale of the Waterfall column follows the visible rows. While the list is scrolled down, it is updated at
+   * most this often, because a change redraws every bar.
    */
   const scaleEveryMs = 400;
   let inView = $state.raw<readonly RequestView[]>([]);
@@ -163,7 +164,10 @@
       tip: 'Filled: being processed. Outlined: waiting for replicas, records or members. Grey: behind earlier requests.',
     },
   ]);
-  /** Selects a request, clearing the filters if they hide it. */
+  /**
+   * Selects a request. If it is filtered out, this also clears the search text and the client, API, broker and outcome
+   * filters.
+   */
   function jump(id: number): void {
     const isShown = found.some((request) => request.id === id);
     if (heldAt !== null && id > heldAt) heldAt = null;

@@ -1,4 +1,4 @@
-<!-- The Schemas screen: all subjects of the cluster's registry, or one. -->
+<!-- The Schemas screen: the list of the schema registry's subjects, or the details of one subject. -->
 <script lang="ts">
   import SubjectDetails from '../features/schemas/SubjectDetails.svelte';
   import SubjectList from '../features/schemas/SubjectList.svelte';

@@ -67,8 +67,8 @@ export class ClusterObserver {
   }
 
   /**
-   * Returns the topic's id and partitions. Returns null if the topic does not exist, or if a partition has no leader or
-   * reports an error other than REPLICA_NOT_AVAILABLE.
+   * Returns the topic's id and partitions. Returns null if the metadata reports an error for the topic, or if any
+   * partition has no leader or has an error other than REPLICA_NOT_AVAILABLE.
    */
   async topic(name: string, from?: number): Promise<ObservedTopicMetadata | null> {
     const view = (await this.metadata(name, from)).topics[0];

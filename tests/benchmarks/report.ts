@@ -30,7 +30,10 @@ export function formatSamples(samples: readonly number[]): string {
   return min < max ? `${show(median(samples))} (${show(min)}–${show(max)})` : show(median(samples));
 }
 
-/** Formats how many times better or worse Highwater's median is than Kafka's, unless their ranges overlap. */
+/**
+ * Formats how many times better or worse Highwater's median is than Kafka's. No ratio is given if it would be
+ * meaningless, for example because the ranges overlap.
+ */
 function ratio({ key, better }: BenchmarkMetric, results: SamplesByProduct): string {
   if (key === 'others' || key === 'warm-up') return '';
   const ourSamples = results.get('highwater')?.get(key) ?? [];

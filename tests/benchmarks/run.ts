@@ -173,8 +173,8 @@ function partsNamed(only: string | undefined): readonly Benchmark[] {
 }
 
 /**
- * Starts a cluster, runs the benchmarks on it and stops it. Returns the number of benchmarks that failed. The samples
- * of the successful benchmarks are kept.
+ * Starts a cluster, runs the benchmarks on it and stops it. Returns the number of benchmarks that failed. A failure
+ * does not stop the remaining benchmarks or discard any samples.
  */
 async function runOnce(
   start: () => Promise<BenchmarkCluster>,

@@ -1,5 +1,5 @@
-// The clients of a fault campaign, which injects random faults into a real cluster. All responses that they receive are
-// recorded in one history. The clients are:
+// The clients of a fault campaign, which injects random faults into a real cluster. The results of their writes, reads
+// and commits are recorded in one history. The clients are:
 // - idempotent producers with Kafka's retry rules,
 // - tailing consumers at both isolation levels,
 // - a consumer group whose members join and leave.

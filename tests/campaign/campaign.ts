@@ -1,5 +1,5 @@
-// Runs one campaign: clients produce, consume and commit on a real cluster while random faults are injected. After the
-// faults stop and the cluster recovers, everything the clients observed is checked against the logs.
+// Runs one fault campaign: clients produce, consume and commit on a real cluster while random faults are injected.
+// After the faults stop and the cluster recovers, the clients' recorded history is checked against the logs.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -38,7 +38,10 @@ export type CampaignOutcome = {
   readonly directory: string;
 };
 
-/** The cluster must recover within this time after the faults stop, even on a busy machine. */
+/**
+ * The time limit for each wait for the cluster to recover or for the clients to make progress. It allows for a busy
+ * machine.
+ */
 const recoveryTimeoutMs = 60_000;
 const injectorCount = 2;
 /** Relative to the project root, where npm runs both the script and the tests. */

@@ -84,7 +84,10 @@ function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutp
   });
 }
 
-/** Prints one row of the report, and returns whether all three results are equal. */
+/**
+ * Tests one outage and prints its row of the report. Returns whether both the prediction and the rehearsal match the
+ * outcome on Apache Kafka.
+ */
 async function runOutage(kafka: MisconfiguredKafkaCluster, classPath: string, outage: Outage): Promise<boolean> {
   const { without, killed, downBefore } = outage;
   await kafka.kill(downBefore);

@@ -45,7 +45,9 @@ function placementOf(topic: string): number[][] {
 
 export const partitionCounts = new Map(Object.keys(topics).map((name) => [name, placementOf(name).length]));
 
-/** The ids of `group-0` to `group-4` hash to five different partitions of `__consumer_offsets`. */
+/**
+ * The test's consumer groups. The ids `group-0` to `group-4` hash to five different partitions of `__consumer_offsets`.
+ */
 export const groups = [
   { groupId: 'group-0', protocol: 'classic', topics: ['sound'] },
   { groupId: 'group-1', protocol: 'consumer', topics: ['sound'] },
@@ -74,7 +76,7 @@ export class MisconfiguredKafkaCluster {
     this.bootstrap = brokerIds.map((id) => this.#address(id)).join(',');
   }
 
-  /** The nodes are killed when this process exits. */
+  /** Starts the cluster and creates its topics. The nodes are killed when this process exits. */
   static async start(jars: string, directory: string): Promise<MisconfiguredKafkaCluster> {
     const cluster = new MisconfiguredKafkaCluster(jars, directory, await findFreePorts(2 * brokerIds.length));
     try {

@@ -1,5 +1,6 @@
 // `npm run clone-campaign` clones JSON, JSON Schema, Avro and Protobuf topics from Apache Kafka, as a user who may only
-// read and describe. Confluent's Python deserializers then read the clone, and its files are searched for masked values.
+// read and describe. Confluent's Python deserializers then read the clone, and its files are searched for the original
+// values of masked fields.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -36,8 +37,8 @@ type Source = { readonly records: readonly ReadRecord[]; readonly description: D
 const pythonPackage = 'confluent-kafka[avro,json,protobuf,schemaregistry]==2.16.2';
 const secret = 'the secret of the clone campaign';
 /**
- * The masked fields whose original values must not appear in the clone's files. Only these fields are searched for,
- * because their values are too long to occur by chance.
+ * The masked fields whose original values are searched for in the clone's files. These values are too long to occur
+ * there by chance.
  */
 const searchedPaths = ['key', 'headers.token', 'value.email', 'value.id', 'value.card'];
 const maskedPaths = [...searchedPaths, 'value.born', 'value.salary', 'value.tier'];

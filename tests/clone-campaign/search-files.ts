@@ -1,5 +1,5 @@
-// Searches every file below a directory for text. Log segments are also searched after decompression, because a
-// compressed batch would hide the text from a plain search.
+// Searches every file below a directory for the given texts. In log segments, the decoded record keys, values and
+// header values are searched too, because compression would hide them from a plain search.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,5 @@
-// Lists the clients of the compatibility matrix, with their supported codecs and installation steps. Clients are
-// installed into a cache directory outside the repository. The report shows "not available" for a client whose prerequisites
-// are missing.
+// Lists the clients of the compatibility matrix, with their supported codecs and installation steps. Clients that need
+// installing go into a cache directory. The report shows "not available" for a client whose prerequisites are missing.
 
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -109,7 +108,7 @@ export const matrixClients: readonly MatrixClient[] = [
   },
 ];
 
-/** Wraps a program so that its consumer uses the KIP-848 group protocol. */
+/** Wraps a client's command so that its consumer uses the KIP-848 group protocol. */
 function inConsumerProtocol({ command, args }: ClientCommand): ClientCommand {
   return { command: 'env', args: ['GROUP_PROTOCOL=consumer', command, ...args] };
 }

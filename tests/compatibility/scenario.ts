@@ -1,5 +1,5 @@
-// The steps of the compatibility matrix that every client must pass. The client programs only run commands and print
-// the results. The assertions are in this file and in transactions.ts.
+// The steps of the compatibility matrix. Each client must pass the steps that it supports. The client programs only run
+// commands and print the results. The assertions are in this file and in transactions.ts.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
@@ -242,8 +242,8 @@ class Journey {
   }
 
   /**
-   * Checks that every record whose number is at least `first` was read exactly once and unchanged. Also checks that
-   * each partition's records are in order, with no gaps in their offsets.
+   * Checks that every record whose number is at least `first` was read exactly once and unchanged. Also checks that,
+   * within each partition, the offsets have no gaps and follow the order in which the records were produced.
    */
   #checkContents(records: readonly ConsumedRecord[], first: number): void {
     const expected = [...this.#written].filter(([n]) => n >= first);

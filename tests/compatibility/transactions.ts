@@ -51,8 +51,8 @@ export async function checkTransactions(
 }
 
 /**
- * Waits until the group's committed offsets equal `committedOffsets`. Transactional offsets become visible only after
- * the transaction markers are written.
+ * Waits until the group's committed offsets equal `committedOffsets`. Offsets sent in a transaction are returned only
+ * after the transaction's commit marker is written.
  */
 async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promise<void> {
   const admin = kafka.admin();

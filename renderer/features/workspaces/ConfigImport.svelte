@@ -1,6 +1,6 @@
 <!--
-  Shows the result of importing a client configuration: a profile selector, the fields that were filled in, and the
-  unused settings.
+  Shows the result of importing a client configuration, such as the fields that were filled in and the steps left to
+  the user.
 -->
 <script lang="ts">
   import { plural } from '../../text/format.ts';

@@ -42,7 +42,7 @@
   const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());
 
-  // Remember the input only for a new connection. Passwords, tokens, keys and certificates are never remembered.
+  // Remember the input only for a new connection. The password, token, key and certificate fields are left out.
   const memory =
     draft.before !== null
       ? null
@@ -77,8 +77,8 @@
   }
 
   /**
-   * Handles a multi-line or `name=value` paste. A client configuration fills in the whole form, and any other text is
-   * joined into a comma-separated address list.
+   * Imports a pasted client configuration into the form. If the text only resembles a configuration, its lines are
+   * inserted as a comma-separated address list.
    */
   async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
     // Keep the untrimmed text for parsing, because YAML depends on the indentation of its first line.

@@ -1,6 +1,4 @@
-<!--
-  Shows the stages of a connection test as they finish. A failed stage can include advice and config lines to copy.
--->
+<!-- Shows the steps of a connection test as they finish. A failed step can include advice and config lines to copy. -->
 <script lang="ts">
   import {
     explainNoBrokersFound,
@@ -15,7 +13,7 @@
 
   type Props = {
     steps: readonly ConnectionStep[];
-    /** Null while the test is running or if it could not start. */
+    /** The final report, or null if the test has not produced one. */
     report: ConnectionReport | null;
     running: boolean;
     refusal: ErrorResponse | null;

@@ -1,4 +1,7 @@
-<!-- Duplicates a workspace with the same settings and its own ports. A stopped cluster's data can be copied too. -->
+<!--
+  Duplicates a workspace (a local cluster or a saved connection). The data of a stopped local cluster can be copied
+  too.
+-->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';

@@ -1,4 +1,6 @@
-<!-- Edits and tests a cluster's Kafka Connect addresses, login and certificates. Changes apply immediately. -->
+<!--
+  Edits and tests a cluster's Kafka Connect addresses, login and certificates. Saved changes apply without a restart.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ConnectWorkerTestResult } from '../../../main/contract/connect-views.ts';

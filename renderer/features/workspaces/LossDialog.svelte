@@ -1,7 +1,4 @@
-<!--
-  Confirms an action that deletes a workspace's data: resetting it (which keeps the settings), deleting it, or stopping
-  an ephemeral cluster.
--->
+<!-- Asks for confirmation before a workspace is reset or deleted, or before a stop that would delete its data. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';

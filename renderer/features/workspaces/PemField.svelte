@@ -1,4 +1,7 @@
-<!-- A field for a PEM certificate or key. It can be pasted, or loaded from a PEM file, a DER file or a key store. -->
+<!--
+  A field for a certificate or key in PEM format. The value can be pasted, or loaded from a PEM file, a DER file or a
+  key store.
+-->
 <script lang="ts">
   import { toRefusal } from '../../engine/engine-link.ts';
   import { type ConnectionDraft, fileBytesMax } from './connection-draft.svelte.ts';
@@ -36,7 +39,10 @@
     unreadable = fileToPem(bytes) === null ? file.name : null;
   }
 
-  /** Detects a JKS file by its magic bytes, and a PKCS #12 file as DER that is not a single certificate or key. */
+  /**
+   * Guesses whether a file is a key store. JKS is recognized by its magic bytes. DER that is not a single certificate
+   * or key is assumed to be PKCS #12.
+   */
   function isKeyStore(bytes: Uint8Array): boolean {
     const isJks = bytes[0] === 0xfe && bytes[1] === 0xed;
     return isJks || (bytes[0] === 0x30 && fileToPem(bytes) === null);

@@ -41,8 +41,8 @@
   const baseName = (path: string): string => path.replace(/^.*[\\/]/, '');
 
   /**
-   * Finds the dropped file for a path in the project file. Browsers reveal only a dropped file's name, so nothing is
-   * returned if several paths end in that name.
+   * Finds the dropped file for a path in the project file. Browsers reveal only a dropped file's name, so this returns
+   * undefined if several paths have the same file name.
    */
   function droppedFor(path: string): File | undefined {
     const isUnique = paths.filter((each) => baseName(each) === baseName(path)).length === 1;

@@ -12,7 +12,7 @@
     service: RegistryDraft;
     /** The name of the service, which most field labels start with. */
     noun: string;
-    /** The connection form's state. It is used here only to open key stores. */
+    /** Used only for opening key stores. */
     draft: ConnectionDraft;
     /** Whether to show Confluent Cloud's "Logical cluster" and "Identity pool" fields for token logins. */
     hasCloudIds?: boolean;

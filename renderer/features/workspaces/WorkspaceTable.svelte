@@ -1,4 +1,4 @@
-<!-- The table of all workspaces, with their status and key metrics. -->
+<!-- A table of workspaces (local clusters and saved connections) with their status and key metrics. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';

@@ -23,7 +23,7 @@ import { formatList } from '../../text/format.ts';
 import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
-/** Read limit, well above the size of any configuration, certificate chain or key store. */
+/** The maximum number of bytes read from a chosen configuration, certificate or key store file. */
 export const fileBytesMax = 1024 * 1024;
 
 /** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
@@ -32,12 +32,12 @@ export type ConfigImportResult = {
   readonly left: readonly string[];
   /** Names of the settings that had no effect. */
   readonly unused: readonly string[];
-  /** The profiles to choose from. `profile` is null until one is chosen. */
+  /** The profiles that the configuration defines, for the user to choose from. */
   readonly profiles: readonly ConfigProfile[];
   readonly profile: string | null;
 };
 
-/** A configuration, and the files that were chosen along with it, by name. */
+/** The text of a configuration, and the files that were chosen along with it, keyed by file name. */
 type ConfigSource = { readonly text: string; readonly files: ReadonlyMap<string, Uint8Array> };
 
 const nothingImported: ConfigImportResult = { filled: '', left: [], unused: [], profiles: [], profile: null };
@@ -49,7 +49,10 @@ export class ConnectionDraft {
   readonly #isNew: boolean;
   readonly #request: WorkspaceActions['request'];
   #configSource: ConfigSource | null = null;
-  /** The imported configuration that supplied the current address. */
+  /**
+   * The last imported configuration that described a cluster. Its values are cleared when another cluster's
+   * configuration is imported.
+   */
   #imported: ClientConfig | null = null;
   #profileImport: Promise<unknown> = Promise.resolve();
 
@@ -101,7 +104,8 @@ export class ConnectionDraft {
     };
   });
   /**
-   * The saved secrets that can still be used. A secret is reused only for the broker addresses that it was saved for.
+   * The names of the saved secrets that can be reused. It is empty if the edited settings would send them somewhere
+   * new, such as to another broker address.
    */
   readonly kept = $derived.by(() =>
     this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
@@ -171,8 +175,8 @@ export class ConnectionDraft {
   }
 
   /**
-   * Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. For a
-   * new connection, choosing any other environment turns it off.
+   * Sets the environment. Switching to production turns on read-only mode, so that changes need an explicit opt-in. For
+   * a new connection, switching to any other environment turns read-only mode off.
    */
   chooseEnvironment(next: Environment): void {
     if (next === this.environment) return;
@@ -181,7 +185,7 @@ export class ConnectionDraft {
     this.environment = next;
   }
 
-  /** Fills in the form from a client configuration. Returns false if the text is not one. */
+  /** Fills in the form from a client configuration. Returns false if the text is not a client configuration. */
   importText(text: string): Promise<boolean> {
     return this.#import({ text, files: new Map() });
   }
@@ -227,8 +231,8 @@ export class ConnectionDraft {
   }
 
   /**
-   * Clears the fields that the previous import filled in, so that its credentials are not sent to a newly imported
-   * address.
+   * Resets the address, login and certificate fields, so that the previous import's credentials are not sent to a newly
+   * imported address.
    */
   #clearImported({ registry }: ClientConfig): void {
     this.protocol = 'PLAINTEXT';

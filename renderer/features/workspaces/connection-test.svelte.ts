@@ -10,7 +10,7 @@ export class ConnectionTestRunner {
   refusal = $state.raw<ErrorResponse | null>(null);
   running = $state(false);
   readonly #request: Bridge['request'];
-  /** Number of the current test. Polling stops when it changes, because a newer test started or the dialog closed. */
+  /** Incremented when a test starts or the dialog closes, which stops the polling of the previous test. */
   #current = 0;
 
   constructor(request: Bridge['request']) {

@@ -1,4 +1,4 @@
-// The state of the schema registry fields in the connection form.
+// The form state for a schema registry's address, login and certificates. The Kafka Connect dialog reuses it.
 
 import { canReuseRegistrySecrets, type RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
@@ -72,7 +72,10 @@ export class RegistryDraft {
     ...(this.joined !== null || this.password === '' ? {} : { registryPassword: this.password }),
     ...(this.joined !== null || this.privateKey.trim() === '' ? {} : { registryKey: this.privateKey }),
   });
-  /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
+  /**
+   * The names of the saved secrets that can be reused. It is empty if the edited settings add an address or change the
+   * login method or token URL.
+   */
   readonly kept = $derived.by(() =>
     this.#before && this.settings && canReuseRegistrySecrets(this.#before, this.settings) ? this.#saved : [],
   );
@@ -92,7 +95,7 @@ export class RegistryDraft {
     if (before !== undefined) this.#fill(before);
   }
 
-  /** Whether the registry still has the name that it was saved with. Connections share a registry by its name. */
+  /** Whether the registry was saved with a name and still has that name. Connections share a registry by its name. */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;
   }
@@ -101,7 +104,7 @@ export class RegistryDraft {
     return this.login === 'bearer' || this.login === 'oauth';
   }
 
-  /** Selects a shared registry, or a private one if `shared` is null. */
+  /** Selects a shared registry. Pass null to stop sharing. */
   choose(shared: SharedRegistry | null): void {
     const isOurs = shared !== null && shared.settings.name === this.#before?.name;
     this.joined = isOurs ? null : shared;
@@ -116,7 +119,10 @@ export class RegistryDraft {
     if (user !== '') Object.assign(this, { login: 'basic', user, password });
   }
 
-  /** Fills in the fields from an imported configuration, except for certificates that it stores in separate files. */
+  /**
+   * Fills in the fields from an imported configuration. The caller loads any key store files that the configuration
+   * refers to.
+   */
   take(config: RegistryConfig): void {
     const { url, login, user, password, tokenUrl, scope, logicalCluster, identityPool, certificates } = config;
     const cloud = { logicalCluster, identityPool };

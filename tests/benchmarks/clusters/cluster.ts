@@ -18,7 +18,7 @@ export type NodeAddress = {
 };
 
 export type ClusterOptions = {
-  /** Broker configs by their Kafka names, applied on top of Highwater's or Kafka's defaults. */
+  /** Broker configs by their Kafka names. They override the settings that the cluster would otherwise start with. */
   readonly configs: Readonly<Record<string, string>>;
   /** The number of nodes. Defaults to 3. */
   readonly nodeCount?: number;
@@ -32,9 +32,9 @@ export type BenchmarkCluster = {
   readonly name: ProductName;
   readonly nodes: readonly NodeAddress[];
   readonly bootstrap: string;
-  /** Time from the start command until every broker reports all brokers to clients, excluding storage formatting. */
+  /** The time from the start command until the cluster is ready for clients. It does not include `formatMs`. */
   readonly startMs: number;
-  /** Time to format storage before the first start, or 0 if there is no such step. */
+  /** The time taken by a separate storage formatting step before the first start, or 0 if there is no such step. */
   readonly formatMs: number;
   /** Broker process ids by node id. */
   brokerPids(): ReadonlyMap<number, number>;

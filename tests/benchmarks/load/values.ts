@@ -36,7 +36,7 @@ export function createRecordValue(seed: number): Buffer {
 
 export type PreparedBatch = { readonly bytes: Buffer; readonly recordCount: number };
 
-/** Builds the batches that a producer with a batch.size of 64 KB would send. Call it before timing starts. */
+/** Builds `count` batches, each with up to 64 KB of records before compression. Call it before timing starts. */
 export function prepareBatches(count: number, compression: CompressionType): PreparedBatch[] {
   const recordCount = Math.floor(batchBytesMax / (recordBytes + recordOverheadBytes));
   return Array.from({ length: count }, (_, batch) => {

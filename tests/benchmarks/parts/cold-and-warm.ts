@@ -18,8 +18,8 @@ const measured = steps.flatMap(({ figures }) => figures).filter(({ key }) => key
 /** The keys of the metrics that decide whether the cluster has warmed up. Lower is better for all of them. */
 const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-cpu-acks-all-none'];
 /**
- * The number of consecutive passes without improvement after which the cluster counts as warm. An improvement must beat
- * the best earlier pass by `improvementMin`.
+ * The cluster counts as warm after this many consecutive passes that do not beat the best earlier pass by
+ * `improvementMin`.
  */
 const steadyPassCount = 2;
 const improvementMin = 0.05;

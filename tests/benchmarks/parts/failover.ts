@@ -1,6 +1,6 @@
-// Measures failover after a SIGKILL of a partition leader and of the active controller: the time until a new leader is
-// known, until acks=all succeeds, and until the restarted broker is back in every ISR. Highwater and Kafka use the same
-// timeouts.
+// Measures failover after a SIGKILL of a partition leader, and after a SIGKILL of the active controller. It times the
+// election of a successor, the next acks=all write, and the restarted broker's return to the ISRs. Highwater and Kafka
+// use the same timeouts.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
@@ -44,7 +44,8 @@ async function round({ cluster, note, say }: BenchmarkContext, victimIs: 'leader
   const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
-  // Watch a partition whose leader is not the active controller. Killing one of the two then leaves the other running.
+  // Watch a partition whose leader is not the active controller, so that either of them can be killed without the
+  // other.
   const watched = view.partitions.find(({ leaderId }) => !isController(leaderId));
   if (watched === undefined) throw new Error(`broker ${controller.id} is controller and leads everything`);
   const victim = victimIs === 'leader' ? watched.leaderId : controller.id;

@@ -49,7 +49,7 @@ export type Benchmark = {
   readonly figures: readonly BenchmarkMetric[];
   /** True if the benchmark must be the first on its cluster, because earlier load would change its results. */
   readonly needsNewCluster?: boolean;
-  /** The benchmark's own page in docs/reports, if it has one. */
+  /** The page in docs/reports that shows this benchmark's results. Defaults to `benchmarks`. */
   readonly report?: string;
   run(input: BenchmarkContext): Promise<void>;
 };

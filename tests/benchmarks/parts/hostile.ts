@@ -1,6 +1,6 @@
-// Measures how misbehaving clients affect the brokers' memory and CPU and the latency of other clients. In one case,
-// 100 clients request records or configs and never read the responses. In the other, clients send thousands of
-// corrupted requests.
+// Measures how misbehaving clients affect the brokers' memory and CPU and the latency of other clients. Some clients
+// request records or configs and never read the responses, and others send corrupted requests. For Highwater, it also
+// measures the CPU cost of the response memory limit.
 
 import type { Socket } from 'node:net';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';

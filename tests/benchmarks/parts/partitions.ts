@@ -1,6 +1,6 @@
-// Measures a cluster with thousands of partitions: topic creation, idle cost, failover after a SIGKILL, and catch-up
-// after a restart. It also records how long other clients wait. CPU time is reported next to elapsed time, because
-// other load on the machine distorts it less.
+// Measures a cluster with thousands of partitions: topic creation, idle cost, failover after a SIGKILL, catch-up after
+// a restart, and topic deletion. It also records how long other clients wait. CPU time is reported too, because other
+// load on the machine distorts it less than elapsed time.
 
 import { pause, pollUntil } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs } from '../load/bystander.ts';

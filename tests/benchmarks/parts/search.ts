@@ -1,5 +1,6 @@
-// Measures a filtered search through Avro records with two schema versions, and compares it with `kcat | jq` on the
-// same records as JSON. It starts its own one-broker cluster, because it needs a schema registry.
+// Measures Highwater's filtered search through Avro records with two schema versions. If kcat and jq are installed, it
+// compares the search with `kcat | jq` on the same records as JSON. It starts its own one-broker cluster, because it
+// needs a schema registry.
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';

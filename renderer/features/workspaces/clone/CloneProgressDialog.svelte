@@ -1,4 +1,4 @@
-<!-- Shows the progress of a clone and then its report. Cloning continues if the dialog is closed. -->
+<!-- Shows the progress of cloning a cluster, and then the final report. Cloning continues if the dialog is closed. -->
 <script lang="ts">
   import { describeCloneContents } from '../../../../main/contract/clone-text.ts';
   import type { CloneJobView } from '../../../../main/contract/clone-views.ts';
