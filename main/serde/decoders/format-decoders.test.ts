@@ -13,7 +13,7 @@ const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
   findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
 const hexOfText = (text: string): string => encodeHex(Buffer.from(text));
 
-// Test vectors in the encodings of Python's msgpack and cbor2.
+// Python's msgpack and cbor2 wrote these bytes.
 test.each([
   ['MessagePack', '82a463697479a44f736c6fa16e05', '{"city":"Oslo","n":5}'],
   ['MessagePack', '82a16101a162ccc8', '{"a":1,"b":200}'],
