@@ -1,4 +1,7 @@
-<!-- The root component. It holds the state that survives a switch between workspaces. -->
+<!--
+  The root component. It holds the state that survives a switch between workspaces (the user's clusters and
+  connections).
+-->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { AppState } from './state/context.ts';

@@ -1,6 +1,7 @@
 <!--
-  The page of one workspace: the frame around its screens, and the global shortcuts. It is recreated when the workspace
-  changes or the cluster restarts, so that data from different clusters or runs never mix.
+  The page of one workspace (a local cluster or a connection to an external one). It provides the frame around the
+  screens, and the global shortcuts. It is recreated when the workspace changes or the cluster restarts, so that data
+  from different clusters or runs never mix.
 -->
 <script lang="ts">
   import { IsUsingKeyboard } from 'bits-ui';
@@ -64,8 +65,8 @@
     const production = new ProductionGuard(() => {
       const shown = all.find(workspace);
       if (shown?.settings.kind !== 'external') return null;
-      // Returning the cluster's name makes destructive requests ask for confirmation. A read-only production connection
-      // needs no confirmation, because it rejects those requests anyway.
+      // If this returns the cluster's name, `ProductionGuard` asks the user to confirm destructive requests. A
+      // read-only connection needs no confirmation, because it rejects those requests anyway.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
     const link = production.guard(linkForWorkspace(owners.link, workspace));
@@ -86,8 +87,8 @@
   setLateRefusalHandler((what, refusal) => page.notices.refused(what, refusal));
   setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
-  // Start tracking whether the user is on the keyboard or the mouse. A menu highlights its first item if it was opened
-  // by keyboard, but it is created too late to see the key press itself.
+  // Start tracking now whether the user is using the keyboard or the mouse. A menu needs this to highlight its first
+  // item when it is opened by keyboard, and it is created too late to see the key press itself.
   new IsUsingKeyboard();
   onMount(() => page.clusterPreferences.follow());
   onMount(() => cluster.follow());

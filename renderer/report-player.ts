@@ -12,7 +12,7 @@ const host = document.getElementById('replay');
 const data = document.getElementById('replay-data')?.textContent;
 if (host !== null && data) {
   const { run, startMs } = JSON.parse(data) as { run: ReplayRecord; startMs: number };
-  // A shadow root keeps the report's styles and the stage's styles apart.
+  // Render the replay in a shadow root, so that its styles and the report's styles do not affect each other.
   const root = host.attachShadow({ mode: 'open' });
   root.append(Object.assign(document.createElement('style'), { textContent: __PLAYER_STYLES__ }));
   const dark = matchMedia('(prefers-color-scheme: dark)');

@@ -61,8 +61,8 @@ export default defineConfig({
     rolldownOptions: {
       // Do not print plugin timings when the app is built at startup.
       checks: { bundlerTimings: false },
-      // Loading many small files is slow, so merge them. All code for the first screen goes into one chunk. Modules
-      // that at least two other chunks share go into a second one.
+      // Loading many small files is slow, so merge them. The `start` chunk holds all code for the first screen. The
+      // `shared` chunk holds app and icon modules that at least two other chunks use.
       output: {
         codeSplitting: {
           groups: [

@@ -1,5 +1,5 @@
-// A scripted fake of the engine, for developing and testing the page on its own. It runs no brokers, but imitates the
-// visible behavior of a cluster, such as fencing and elections. It is not part of the released app.
+// A scripted fake of the engine (the app's backend), for developing and testing the UI on its own. It runs no brokers,
+// but imitates cluster behavior such as fencing and elections. It is not part of the released app.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { handleFixtureFaultRequest } from './fixture-faults.ts';

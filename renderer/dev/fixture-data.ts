@@ -1,5 +1,6 @@
-// Handles the fixture's requests for topic configs, segments and messages. It writes real batches to a simulated disk
-// and reads them with the real inspector, so the byte-level pages show Kafka's actual format.
+// Handles the fixture's requests about topics, partitions, segments and messages. For segment requests, it writes real
+// batches to a simulated disk and reads them with the real inspector, so the byte-level pages show Kafka's actual
+// format.
 
 import type { DecoderChoices, MessageOutputs } from '../../main/contract/endpoints/messages.ts';
 import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';
@@ -23,7 +24,7 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { FixtureRefusal, type FixtureWorld, type FixturePartition, findReplica } from './fixture-world.ts';
 
 const recordsPerBatch = 6;
-/** The simulated segment files of a partition hold only this many of its most recent records. */
+/** The simulated segment files of a partition hold at most this many records. */
 const recordsOnDisk = 1_800;
 const batchesPerSegment = 130;
 const batchesPerEntry = 4;
@@ -214,7 +215,9 @@ export class FixtureData {
       });
   }
 
-  /** Simulates a reassignment that completes after `moveMs`, with no intermediate progress. */
+  /**
+   * Simulates a reassignment that completes after `moveMs`, with no intermediate progress. Null `replicas` cancel it.
+   */
   #move(input: Input): MoveOutputs['partitions.move'] {
     const moves = input['moves'] as { topic: string; partition: number; replicas: number[] | null }[];
     for (const { topic, partition, replicas } of moves) {

@@ -25,7 +25,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 export type FixtureServer = {
   readonly url: string;
   readonly cluster: FixtureCluster;
-  /** Disconnects all pages. While `refusing` is true, they cannot reconnect. */
+  /** Disconnects all pages. If `refusing` is true, they cannot reconnect until this is called again with false. */
   disconnect(refusing: boolean): void;
   /**
    * Runs `act`, then skips sending the next cluster delta. Tests use this to check that the page notices a gap in the

@@ -1,5 +1,5 @@
 // The fixture cluster's data and initial state: brokers, partitions, groups, a journal and a manually advanced clock.
-// Its behavior is in `fixture-cluster.ts`.
+// Other modules, such as `fixture-cluster.ts` and `fixture-traffic.ts`, implement its behavior.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { ActiveFault, BrokerView, JournalEntry, JournalEvent, TopicView } from '../../main/contract/views.ts';
@@ -144,7 +144,9 @@ export class FixtureWorld {
     return broker !== undefined && (broker.process === 'running' || broker.process === 'stopping');
   }
 
-  /** A frozen broker counts as online until the controller fences it. */
+  /**
+   * Whether the broker's replicas count as offline. A paused broker counts as online until the controller fences it.
+   */
   isOffline(id: number): boolean {
     const broker = this.broker(id);
     return broker.process === 'paused' ? broker.registration !== 'active' : !this.alive(id);

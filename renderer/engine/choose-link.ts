@@ -1,5 +1,5 @@
-// Chooses the transport to the engine: Electron's preload if it exists, otherwise a WebSocket to the page's own origin,
-// authenticated with the page's token.
+// Chooses the transport to the engine (the app's backend). In Electron, this is the IPC bridge that the preload script
+// exposes. In a browser, it is a WebSocket to the page's own origin, authenticated with the page's token.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import { createElectronLink } from './electron-link.ts';

@@ -1,4 +1,4 @@
-// The engine link over Electron's preload. IPC lasts as long as the window, so this link is always connected.
+// The connection to the engine over Electron's IPC. IPC lasts as long as the window, so this link is always connected.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EngineLink } from './engine-link.ts';

@@ -1,5 +1,5 @@
-// The renderer's interface to the engine: requests, subscriptions and the connection state. Both Electron and the
-// browser implement it.
+// The renderer's interface to the engine (the app's backend): requests, subscriptions and the connection state. It has
+// one implementation for Electron and one for browsers.
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge, ErrorResponse } from '../../main/contract/contract.ts';
@@ -16,13 +16,13 @@ export type EngineLink = {
   readonly bridge: Bridge;
   /** Calls `receive` immediately with the current state, then on every change. Returns an unsubscribe function. */
   watch(receive: (connection: ConnectionState) => void): () => void;
-  /** Reconnects immediately instead of waiting until `retryAtMs`. */
+  /** If the link is waiting to reconnect, tries immediately instead of at `retryAtMs`. */
   retry(): void;
 };
 
 /**
- * The error thrown when the engine rejects a request. Its `refusal` (code, message and advice) is shown to the user
- * unchanged.
+ * The error thrown when a request is rejected by the engine, or by the link itself, for example after a timeout.
+ * `refusal` holds the code, message and advice to show to the user.
  */
 export class RequestRefused extends Error {
   readonly refusal: ErrorResponse;
@@ -33,7 +33,7 @@ export class RequestRefused extends Error {
   }
 }
 
-/** Converts any request failure to an `ErrorResponse`, the only error form that the screens display. */
+/** Converts any request failure to an `ErrorResponse`, which the screens can display. */
 export function toRefusal(error: unknown): ErrorResponse {
   if (error instanceof RequestRefused) return error.refusal;
   if (typeof error === 'object' && error !== null && 'refusal' in error) {

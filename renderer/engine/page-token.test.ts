@@ -22,13 +22,13 @@ function browser(stored: string | null = null) {
   return { open, shown };
 }
 
-test('exchanges a code for a token and removes it from the URL, keeping the hash route', async () => {
+test('exchanges a code for a token and removes the code from the URL, keeping the hash route', async () => {
   const { open, shown } = browser();
   expect(await open('http://127.0.0.1:1/?code=good#/topics?q=a')).toBe('token-1');
   expect(shown).toEqual(['http://127.0.0.1:1/#/topics?q=a']);
 });
 
-test('falls back to the stored token when the URL has no code or an already used one', async () => {
+test("falls back to the stored token when the URL's code is missing or already used", async () => {
   const { open } = browser();
   await open('http://127.0.0.1:1/?code=good');
   expect(await open('http://127.0.0.1:1/')).toBe('token-1');

@@ -1,4 +1,4 @@
-// Binds a link to the engine to one workspace, so that screens need not pass the workspace with every request.
+// Scopes an `EngineLink` to one workspace, so that screens need not pass the workspace with every request.
 
 import type { EngineLink } from './engine-link.ts';
 

@@ -1,5 +1,6 @@
-// Keeps a copy of the engine's view in sync: a snapshot first, then deltas in sequence. A gap or a full buffer triggers
-// a new snapshot. The class does no I/O; the caller executes the steps that it returns.
+// Keeps the page's copy of the cluster state in sync, using a snapshot followed by numbered deltas. A gap in the
+// numbers or a full buffer triggers a new snapshot. The class does no I/O; the caller executes the steps that it
+// returns.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 

@@ -56,7 +56,7 @@ function connected() {
   return { world, link, seen, receive };
 }
 
-test('resolves a request with its response, or rejects it with RequestRefused if the engine refuses it', async () => {
+test("a request resolves with the engine's response, or rejects with the engine's error", async () => {
   const { world, link, receive } = connected();
   const first = link.bridge.request('broker.kill', { brokerId: 1 });
   const second = link.bridge.request('broker.start', { brokerId: 1 });
@@ -134,7 +134,7 @@ test('enters the rejected state when the server responds to HTTP but refuses the
   expect(world.sockets).toHaveLength(2);
 });
 
-test('reconnects without a back-off if the WebSocket attempt failed but the server now responds to HTTP', async () => {
+test('reconnects immediately if an HTTP check succeeds after a failed WebSocket attempt', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];

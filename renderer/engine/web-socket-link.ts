@@ -32,8 +32,8 @@ export type WebSocketEnvironment = {
   random(): number;
   after(delayMs: number, run: () => void): () => void;
   /**
-   * Resolves to whether the host responds to HTTP. A host that responds to HTTP but refuses the WebSocket has rejected
-   * this page.
+   * Resolves to whether an HTTP request to the host succeeds. The link uses this to distinguish a host that is down
+   * from one that refuses the page's WebSocket.
    */
   isHostUp(): Promise<boolean>;
 };

@@ -3,8 +3,8 @@
 import type { CompressionType } from './compression-type.ts';
 
 /**
- * The source of an append, which determines how its batches are validated. Client batches get the strictest checks.
- * Batches from the raft leader must already carry the leader's epoch.
+ * The source of an append, which determines how its batches are validated. For example, only a client may not write
+ * control records, and only a raft batch must already carry the current leader epoch.
  */
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 

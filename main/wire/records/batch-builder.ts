@@ -73,7 +73,7 @@ export class BatchBuilder {
     return this.lastOffsetWritten + 1;
   }
 
-  /** An upper bound on the bytes that `append` would add for this record. */
+  /** An upper bound on the bytes that `append` would add for this record, before compression. */
   static sizeOfRecordMax(record: NewRecord): number {
     return recordPrefixBytesMax + sizeOfPayload(record);
   }
@@ -114,8 +114,8 @@ export class BatchBuilder {
   }
 
   /**
-   * Finishes the batch and returns its bytes. The builder must not be used afterwards. Pass `lastOffset` to keep the
-   * batch's original last offset when compaction has removed its last records.
+   * Finishes the batch and returns its bytes. The builder must not be used afterwards. Pass `lastOffset` to preserve
+   * the batch's offset range when compaction has removed records from its end.
    */
   build(lastOffset = this.lastOffsetWritten): Buffer {
     const { options } = this;

@@ -25,7 +25,7 @@ test('reads an unknown control type as UNKNOWN instead of rejecting it', () => {
 test.each([
   ['0000007a', 'UNKNOWN'],
   ['00000002', 'LEADER_CHANGE'],
-])('rejects control type %s in a transaction marker with Kafka’s error message', (key, name) => {
+])('readEndTransactionMarker rejects the control record key %s, using Kafka’s error message', (key, name) => {
   const record = { key: Buffer.from(key, 'hex'), value: Buffer.from('junk'), timestamp: 9 };
   const batch = new RecordBatch(buildBatch({ producerId: 77, isTransactional: true, isControl: true }, [record]));
   const message = `Invalid control record type for end transaction marker${name}`;

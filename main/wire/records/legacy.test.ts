@@ -16,7 +16,7 @@ test.each([
   ['0', '7fffffff', '00000000'],
   ['1', '00000000000000097fffffff', '00000000'],
 ])(
-  'a format %s message with a corrupt key throws only when its key or value is read, as in Kafka',
+  'a format %s message with a corrupt key can be iterated, but reading its key or value throws, as in Kafka',
   (magic, rest, more) => {
     const found = [...readBatchRecords(message(Number(magic), 0, rest + more))];
     expect(found).toHaveLength(1);

@@ -69,7 +69,10 @@ export class LegacyMessage {
   }
 }
 
-/** The size of a message in this format, excluding the offset, the size field and the key and value contents. */
+/**
+ * The fixed overhead of a message in format `magic`. It excludes the offset field, the size field, and the contents of
+ * the key and value.
+ */
 export function legacyMessageOverheadBytes(magic: number): number {
   return magic === 0 ? 14 : 22;
 }
@@ -86,7 +89,10 @@ export function readLegacyBaseOffset(buffer: Buffer, position: number): number {
   return first === undefined ? int64At(buffer, position) : first.offset;
 }
 
-/** Returns all messages of the batch at `position`. Throws RecordsError if it is malformed. */
+/**
+ * Returns all messages of the batch at `position`. Throws RecordsError if the batch is malformed. The keys and values
+ * of the returned messages are not validated until they are read.
+ */
 export function readLegacyMessages(buffer: Buffer, position: number): LegacyMessage[] {
   const wrapper = readMessage(buffer, position);
   const attributes = buffer.readUInt8(position + attributesAt);

@@ -14,7 +14,10 @@ const missing: { readonly known: MissingNativeLibrary[]; notify: ((library: Miss
   notify: null,
 };
 
-/** Sets a listener that is called once for each library that fails to load, including earlier failures. */
+/**
+ * Sets the listener for native libraries that fail to load, replacing any previous listener. Earlier failures are
+ * reported to it immediately.
+ */
 export function onLibraryMissing(notify: (library: MissingNativeLibrary) => void): void {
   missing.notify = notify;
   for (const each of missing.known) notify(each);

@@ -1,5 +1,5 @@
 // A zero-copy view of one record batch in a buffer, for reading header fields and patching them in place. It fully
-// supports format 2. For formats 0 and 1, missing fields read as Kafka's "none" values, such as −1.
+// supports format 2. For formats 0 and 1, most missing fields read as Kafka's "none" values, such as −1.
 
 import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32At } from '../../core/big-endian.ts';
 import { compressionTypeFromId, type CompressionType } from './compression-type.ts';
@@ -95,7 +95,7 @@ export class RecordBatch {
   }
 
   get lastOffset(): number {
-    // Legacy formats need no special case: their base offset field holds the last offset, and `lastOffsetDelta` is 0.
+    // Legacy formats need no special case: their offset field holds the last offset, and `lastOffsetDelta` is 0.
     return int64At(this.buffer, this.position) + this.lastOffsetDelta;
   }
 
@@ -161,7 +161,7 @@ export class RecordBatch {
     return this.hasDeleteHorizon ? this.baseTimestamp : null;
   }
 
-  /** The timestamp that the records' timestamp deltas are relative to. */
+  /** The timestamp that the records' timestamp deltas are relative to. A legacy batch returns its `maxTimestamp`. */
   get baseTimestamp(): number {
     return this.isLegacy ? this.maxTimestamp : int64At(this.buffer, this.position + baseTimestampAt);
   }
@@ -249,7 +249,7 @@ export class RecordBatch {
     putInt64(this.buffer, this.position, offset - this.lastOffsetDelta);
   }
 
-  /** Patches the leader epoch in place. The checksum does not cover it. */
+  /** Patches the leader epoch in place. The checksum does not cover it. Format 2 only. */
   setPartitionLeaderEpoch(leaderEpoch: number): void {
     putInt32(this.buffer, this.position + leaderEpochAt, leaderEpoch);
   }
@@ -257,8 +257,8 @@ export class RecordBatch {
   /**
    * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only.
    *
-   * It does nothing if both values are already stored. A `maxTimestamp` beyond 2^53 may have been rounded, so it is
-   * treated as equal to the stored value.
+   * It does nothing if neither value changes. A `maxTimestamp` beyond 2^53 counts as unchanged, because it may have
+   * been rounded and should not overwrite the exact stored value.
    */
   setMaxTimestamp(type: 'CreateTime' | 'LogAppendTime', maxTimestamp: number): void {
     const isSame = this.maxTimestamp === maxTimestamp || !Number.isSafeInteger(maxTimestamp);
@@ -274,7 +274,7 @@ export class RecordBatch {
     this.updateChecksum();
   }
 
-  /** Patches the producer fields in place and updates the checksum. */
+  /** Patches the producer fields in place and updates the checksum. Format 2 only. */
   setProducerState(producerId: number, producerEpoch: number, baseSequence: number): void {
     putInt64(this.buffer, this.position + producerIdAt, producerId);
     putInt16(this.buffer, this.position + producerEpochAt, producerEpoch);

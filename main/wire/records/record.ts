@@ -10,8 +10,7 @@ import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
 /**
- * A record header. `key` is almost always plain text, and any bytes that are not valid UTF-8 are escaped as described
- * in main/core/header-name.ts.
+ * A record header. Any bytes of `key` that are not valid UTF-8 are escaped as described in main/core/header-name.ts.
  */
 export type RecordHeader = { readonly key: string; readonly value: Buffer | null };
 
@@ -300,8 +299,8 @@ export class RecordCursor {
       low |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (low >>> 1) ^ -(low & 1);
     }
-    // The varlong has more than 28 bits, which are now in `low`. Collect the remaining bits in `high` by
-    // multiplication, because JavaScript's bit operators handle only 32 bits.
+    // `low` now holds the first 28 bits of the varlong. Collect the remaining bits in `high` by multiplication, because
+    // JavaScript's bit operators handle only 32 bits.
     let high = 0;
     let scale = 1;
     for (let index = 4; index < 10; index++) {
@@ -324,7 +323,7 @@ function brokenStructure(): RecordsError {
 
 /**
  * Yields the records of a batch of any format as objects, decompressing if necessary. Records before `fromOffset` are
- * skipped without creating objects. Throws RecordsError.
+ * skipped. Throws RecordsError if the batch cannot be read.
  */
 export function* readBatchRecords(
   batch: RecordBatch,

@@ -170,7 +170,7 @@ test('validateForFollower rejects decreasing offsets', () => {
   expect(refusal(validateForFollower(bytes, settings))?.message).toContain('Out of order offsets');
 });
 
-test('rejects a Produce request without a complete batch with Kafka’s error message', () => {
+test('checkProduceRecords returns Kafka’s error message if the request has no complete batch', () => {
   for (const records of [null, Buffer.alloc(0), batchOf(1).subarray(0, 40)]) {
     expect(checkProduceRecords(records, 9)).toMatchObject({
       errorCode: ErrorCode.INVALID_RECORD,

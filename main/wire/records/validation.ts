@@ -26,7 +26,10 @@ export type AppendFailure = {
 
 export type ValidatedAppend = {
   readonly ok: true;
-  /** The bytes to append: the input patched in place, or a rebuilt batch. Empty if the input had no complete batch. */
+  /**
+   * The bytes to append. On a leader, they are the input patched in place, or a rebuilt batch. On a follower, they are
+   * the input's complete batches. Empty if the input had no complete batch.
+   */
   readonly records: Buffer;
   /**
    * The offset of the first record, or −1 when there is nothing to append. It is also −1 when a follower appends
@@ -95,7 +98,8 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
 }
 
 /**
- * Returns the codec that the caller must load with `prepareCompression` before `validateForLeader`, or null if none.
+ * Returns 'zstd' if the first batch or the topic uses zstd, and otherwise null. The caller must load the returned codec
+ * with `prepareCompression` before it calls `validateForLeader`.
  */
 export function findCodecToLoad(
   records: Buffer,

@@ -1,4 +1,4 @@
-// Sizes and encodes the signed (zigzag) varints and varlongs used in records.
+// Helpers for the signed (zigzag) varints and varlongs used in records.
 
 import { encodeVarint, readVarint64 } from '../../core/base-128.ts';
 
@@ -15,8 +15,8 @@ function sizeOfUnsignedVarint(value: number): number {
 
 export function sizeOfVarlong(value: number | bigint): number {
   if (typeof value === 'bigint') return varlongOf(value).length;
-  // Zigzag encoding doubles the value, which could exceed the safe integer range. Count the bytes from `half`, the
-  // zigzag value without its sign bit.
+  // Zigzag encoding doubles the value, which could exceed the safe integer range. So count the bytes from `half`, which
+  // is the zigzag value shifted right by one bit.
   const half = value < 0 ? -value - 1 : value;
   let size = 1;
   for (let limit = 64; half >= limit && size < 10; limit *= 128) size++;

@@ -31,7 +31,8 @@
   type Kind = keyof typeof operationsByResource;
   const kinds = Object.keys(operationsByResource) as Kind[];
   /**
-   * `kind`, `name` and `operation` come from the URL and form the access query, such as "Who may Read topic orders?".
+   * `kind`, `name` and `operation` come from the URL. Together they select the resource and operation whose permitted
+   * principals are shown.
    */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
   const name = $derived(

@@ -54,10 +54,7 @@
     if (quota === null) memory.discard();
   }
 
-  /**
-   * An empty name selects the default quota, which applies to every user, client id or IP address that has no quota of
-   * its own.
-   */
+  /** An empty name selects the default quota, which applies to entities that have no quota of their own. */
   const named = (name: string): string | null => (name.trim() === '' ? null : name.trim());
   const entity = $derived.by((): QuotaEntityView => {
     if (quota !== null) return quota.entity;

@@ -1,5 +1,5 @@
 // Finds the ACL entries that apply to a resource, like `kafka-acls --resource-pattern-type match`, and evaluates them
-// for one operation as Kafka's StandardAuthorizer does.
+// for one operation. Super users and `allow.everyone.if.no.acl.found` are not considered.
 
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 
@@ -13,8 +13,8 @@ export function matchesResource(acl: AclView, { type, name }: AclResource): bool
 }
 
 /**
- * For each operation, the operations that imply it. For example, allowing Read also allows Describe. Deny entries imply
- * nothing.
+ * For each operation, the operations that imply it. For example, allowing Read also allows Describe. This applies only
+ * to allow entries.
  */
 const implied: Readonly<Partial<Record<AclView['operation'], readonly AclView['operation'][]>>> = {
   Describe: ['Read', 'Write', 'Delete', 'Alter'],

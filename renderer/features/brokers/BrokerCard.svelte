@@ -1,4 +1,7 @@
-<!-- The header of a broker's matrix column, with its address, status, resource usage and action menu. -->
+<!--
+  The header of a broker's column in the partition table, with the broker's address, status, resource usage and action
+  menu.
+-->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
@@ -25,8 +28,8 @@
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
 
-  // `controller` is the label of the active controller icon, or null to hide the icon. The parent derives it from the
-  // quorum state instead of the broker's own report, because two brokers may both claim to be the controller.
+  // `controller` is the label of the icon that marks the active controller, or null to hide the icon. The parent
+  // derives it from the quorum state, because in their own reports two brokers may both claim to be the controller.
   const { broker, controller }: { broker: BrokerView; controller: string | null } = $props();
   const { actions, screen } = getPage();
   const model = getModel();

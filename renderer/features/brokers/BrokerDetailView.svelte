@@ -28,8 +28,8 @@
   const elsewhere = $derived(isExternalBroker(broker));
   const isResponsive = $derived(broker.process === 'running');
   /**
-   * Every cluster update replaces the `broker` object, ten times per second. This derived id changes only with the
-   * broker, so effects that read it do not rerun on every update.
+   * Cluster updates replace the `broker` object many times per second. Effects read this derived id instead, so that
+   * they rerun only when a different broker is shown.
    */
   const brokerId = $derived(broker.id);
 </script>

@@ -1,6 +1,6 @@
 <!--
-  A progress bar for the replica moves that follow adding or removing a broker. The user can stop the moves. If they
-  fail, it shows the error instead.
+  A progress bar for the replica moves that rebalance the cluster when a broker is added or removed. The user can stop
+  the moves. If they fail, the error replaces the bar.
 -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';

@@ -47,7 +47,8 @@
   });
 
   async function save(): Promise<void> {
-    // Plan both limits first, because the form can be edited while a request is in flight.
+    // Compute the changes for both limits before sending any, because the user can edit the form while a request is in
+    // flight.
     const scope = { brokerId, forAllBrokers: forAll, isScopeChanged: forAll !== isSetForAll };
     const changes = (['connections', 'newPerSecond'] as const).flatMap((limit) => {
       const name = listenerLimitConfigName(listener, limit);

@@ -54,7 +54,7 @@ test('predicts that the quorum loses its majority when one of three voters is al
   expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 0, leaderless: 5 });
 });
 
-test('computes the majority over all voters, including those that are down', () => {
+test('computes the quorum majority over all voters, including voters that are down', () => {
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'killed'), broker(5, 'killed')];
   const added = { ...broker(6), isAdded: true };
   const voting = [1, 2, 3].map(node);

@@ -35,7 +35,10 @@ const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> 
   restart: RotateCw,
 };
 
-/** Returns the impact of losing the broker, which the menu shows above its actions. */
+/**
+ * Returns the sentences about the impact of losing the broker, which the menu shows above its actions. There are none
+ * if the broker is already down.
+ */
 export function brokerLossImpactLines(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId);
   return radius === null ? [] : ['Without it:', ...describeBrokerLossImpact(radius)];
@@ -81,7 +84,10 @@ export function buildBrokerMenu(
   ];
 }
 
-/** Adds the broker to a menu item's label, for a menu that is not only about that broker. */
+/**
+ * Appends the broker's name to a menu item's label, as in "Fail requests to broker 2…". This is for menus that also
+ * contain actions unrelated to that broker.
+ */
 export function labelWithBroker(label: string, brokerId: number): string {
   const action = label === failRequestsLabel ? 'Fail requests to…' : label;
   return action.endsWith('…') ? `${action.slice(0, -1)} broker ${brokerId}…` : `${action} broker ${brokerId}`;

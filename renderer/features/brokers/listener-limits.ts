@@ -1,4 +1,4 @@
-// Kafka's config names for per-listener connection limits.
+// Helpers for editing a listener's connection limits through dynamic broker configs.
 
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
 
@@ -29,21 +29,24 @@ type LimitChange = { readonly brokerId: number | null; readonly value: string | 
 
 type LimitEdit = {
   readonly brokerId: number;
-  /** The new limit, or null for no limit. */
+  /** The new limit, or null to remove the setting. */
   readonly value: number | null;
   readonly forAllBrokers: boolean;
   /** Whether the user switched between this broker and all brokers. */
   readonly isScopeChanged: boolean;
 };
 
-/** Returns the config changes that save one limit, in order. A null `brokerId` means the cluster-wide default. */
+/**
+ * Returns the config changes that save one limit, in the order in which to apply them. A change whose `brokerId` is
+ * null applies to the cluster-wide default.
+ */
 export function planLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
   const { brokerId, forAllBrokers, isScopeChanged } = edit;
   const value = edit.value === null ? null : `${edit.value}`;
   const isSameValue = value === (current?.value ?? null);
   if (isSameValue && (value === null || !isScopeChanged)) return [];
   if (!forAllBrokers) return [{ brokerId, value }];
-  // The broker's own value takes precedence over the cluster-wide default, so it must be deleted.
+  // Delete the broker's own value, because it would override the new cluster-wide default.
   const deletion = current?.source === 'broker' ? [{ brokerId, value: null }] : [];
   return [{ brokerId: null, value }, ...deletion];
 }

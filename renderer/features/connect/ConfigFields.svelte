@@ -49,7 +49,7 @@
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
   const hintOf = ({ name, label, isRequired }: ConfigField): string =>
     [isRequired ? 'required' : '', lettersOf(label) === lettersOf(name) ? '' : label].filter(Boolean).join(' · ');
-  /** Strips HTML tags from a field's help text, because some plugins write it as HTML. */
+  /** Strips common HTML tags from a field's help text, because some plugins write it as HTML. */
   const helpOf = ({ help }: ConfigField): string => help.replaceAll(/<\/?(?:a|b|br|code|em|i|li|p|ul)\b[^>]*>/g, '');
 </script>
 

@@ -1,4 +1,7 @@
-<!-- Creates or edits a connector, with a form and a JSON editor side by side. A worker validates each change. -->
+<!--
+  Creates or edits a connector, with a form and a JSON editor side by side. A Connect worker validates the config while
+  the user types.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import {

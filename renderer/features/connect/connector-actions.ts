@@ -1,4 +1,4 @@
-// The actions on a connector that need no dialog. Each reports its result in a notice.
+// The connector actions that need no dialog, such as pause and restart, and helpers that decide which actions to offer.
 
 import type { ConnectorView } from '../../../main/contract/connect-views.ts';
 import type { InputOf } from '../../../main/contract/contract.ts';

@@ -32,7 +32,7 @@ export class ConnectorDraft {
   readonly changes = $derived.by((): Readonly<Record<string, string | null>> => {
     const { config } = this;
     if (config === null) return {};
-    // Omitting `name` from the JSON does not count as a change, because Connect always keeps a connector's name.
+    // Ignore a `name` key that was removed from the JSON, because Connect always keeps a connector's name.
     const keys = Object.keys({ ...this.#original, ...config }).filter((key) => key !== 'name' || key in config);
     return Object.fromEntries(
       keys.flatMap((key) => (config[key] === this.#original[key] ? [] : [[key, config[key] ?? null]])),

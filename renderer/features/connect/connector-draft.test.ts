@@ -10,7 +10,7 @@ test("a draft's changes omit unchanged keys and masked passwords", () => {
   expect(draft.changes).toEqual({ topic: 'orders', fail: null });
 });
 
-test('a typed password is sent but not shown in the JSON, and clearing the field keeps the stored password', () => {
+test('a typed password is included in the changes but not in the JSON text, and clearing the field keeps the stored password', () => {
   const draft = new ConnectorDraft(stored);
   draft.setSecret('db.password', 'new secret');
   expect(draft.changes).toEqual({ 'db.password': 'new secret' });
@@ -26,7 +26,7 @@ test('flattens a pasted create-connector request into a config, without rounding
 });
 
 test.each(['{"a": ', '[]', '{"a": {"b": 1}}', '{"a": 1, "a": 2}'])(
-  'the form does not overwrite the invalid JSON %s',
+  'editing a form field leaves the invalid JSON text %s unchanged',
   (text) => {
     const draft = new ConnectorDraft(stored);
     draft.text = text;

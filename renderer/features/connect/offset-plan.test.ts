@@ -14,7 +14,7 @@ test('returns changes only for edited source offsets, without rounding their num
   expect(parseSourceOffsetChanges('[{"partition": {}}]', current)).toHaveProperty('problem');
 });
 
-test('a sink offset must be a whole number within the log', () => {
+test('a sink offset must be a whole number and must not exceed the log end offset', () => {
   const row = { topic: 'lines', partition: 0, offset: '3', logEndOffset: 10 };
   expect(['', '0', '10'].map((typed) => validateSinkOffset(row, typed))).toEqual([null, null, null]);
   expect(validateSinkOffset(row, '11')).toBe('The log ends at 10.');

@@ -1,4 +1,5 @@
-// Turns edited offsets into the changes to send. Offsets stay JSON text, because numbers above 2^53 would be rounded.
+// Turns edited connector offsets into the changes to send. Offsets are kept as JSON text, because parsing would round
+// numbers above 2^53.
 
 import type { ConnectorOffset } from '../../../main/contract/connect-views.ts';
 import { indentJson, jsonItems, jsonMembers } from '../../../main/serde/json/exact-json.ts';

@@ -1,4 +1,5 @@
-// Repeats a request while its component is mounted. Connect has no way to push changes.
+// Repeats a request while its component is mounted, because Connect cannot push changes. Regular polls are skipped
+// while the page is hidden or the user has paused updates.
 
 import { onMount } from 'svelte';
 import { getModel, getPage } from '../../state/context.ts';

@@ -1,6 +1,6 @@
 <!--
   Handles files that are dropped anywhere on the page. A drill file opens in the drill editor, and a project file opens
-  the dialog for creating a cluster. Any other unhandled file is rejected with a notice.
+  the dialog for creating a cluster. Other files are rejected with a notice, unless another component handles the drop.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

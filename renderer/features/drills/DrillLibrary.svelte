@@ -1,6 +1,7 @@
 <!--
-  The drill library: a searchable list of drills, beside the description and Run button of the selected drill. Some
-  drills ask the user to predict the outcome. Their explanation starts collapsed, because it gives away the answers.
+  The library of drills (scripted failure scenarios). It shows a searchable list beside the description and Run button
+  of the selected drill. If a drill asks the user to predict the outcome, its explanation starts collapsed, because it
+  gives away the answers.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -113,7 +114,7 @@
   }
 
   /**
-   * A drill file can run arbitrary commands, so show the drill's commands and ask for confirmation before starting it.
+   * Starts the drill. If it would run programs on this computer, first shows their commands and asks for confirmation.
    */
   async function confirmOrRun(): Promise<void> {
     // Validate the latest text, because the editor's own check lags behind typing.
@@ -294,8 +295,8 @@
           {/key}
         {/if}
         <!--
-          Collapse the steps of a drill that has prediction questions, because a step such as "Wait until payments-0
-          has a new leader" can reveal the outcome.
+          The steps of a drill with prediction questions usually start collapsed, because a step such as "Wait until
+          payments-0 has a new leader" can reveal the outcome.
         -->
         <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
           <summary>Steps</summary>

@@ -1,4 +1,6 @@
-<!-- The evidence behind a verdict: per-client results, election timings, expectations and lost records. -->
+<!--
+  The detailed results of a drill run, such as per-client counts, election timings, expectations and lost records.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-<!-- Explains the bars and marks that appear in a timeline. -->
+<!-- The legend of a timeline, which explains its bars and point markers. -->
 <script lang="ts">
   import { buildLaneLegend, markPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';

@@ -1,6 +1,6 @@
 <!--
-  The timeline of a drill run, with a cursor and a horizontal lane for each broker, client or other participant. The
-  timeline's events are also listed for screen readers.
+  The timeline of a drill run. It has a cursor, and a row (a lane) for each broker, client or other participant. Point
+  events are also listed as text for screen readers.
 -->
 <script lang="ts">
   import { markPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';
@@ -10,7 +10,7 @@
 
   type Props = {
     lanes: readonly TimelineLane[];
-    /** Start of the visible time range. Anything outside the range is not drawn. */
+    /** Start of the displayed time range. Bars are clipped to the range, and events outside it are not drawn. */
     fromMs?: number;
     toMs: number;
     /** Cursor position, or null for no cursor, as in a live run. */

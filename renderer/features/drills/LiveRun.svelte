@@ -1,4 +1,4 @@
-<!-- The live view of a running drill: its steps, the stage, and a timeline with charts. -->
+<!-- The live view of a running drill: its steps, the animated cluster diagram, and a timeline with charts. -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { untrack } from 'svelte';

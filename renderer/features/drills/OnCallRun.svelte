@@ -1,7 +1,6 @@
 <!--
   The screen on which the user handles a simulated incident. It shows the clients' metrics and logs, with forms for
-  submitting a diagnosis and requesting repairs. To keep the cause hidden, it shows only what the applications' own
-  monitoring would show.
+  submitting a diagnosis and requesting repairs. It omits the injected fault, which the user has to find.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -31,7 +30,7 @@
   const shownMs = 180_000;
   const linesMax = 60;
   const isBusy = $derived(onCall.isClosed || run.state !== 'running');
-  /** Redraw the charts twice per second instead of on every push. */
+  /** Changes twice per second. The charts are redrawn when it changes, instead of on every update from the engine. */
   const redrawTick = $derived(Math.floor(run.elapsedMs / 500));
   /** The charts show a sliding window of the last `shownMs`. */
   const charts = $derived.by(() => {

@@ -12,7 +12,9 @@
 
   type Props = {
     samples: readonly DrillSample[];
-    /** The outages from the run's verdict. While the run is in progress, they are estimated from the samples. */
+    /**
+     * The outages from the run's verdict. If this is null, as during a live run, they are estimated from the samples.
+     */
     gaps?: readonly ClientOutage[] | null;
     /** Selects the charts to draw. */
     shows?: (kind: RunChart['kind']) => boolean;
@@ -59,7 +61,7 @@
     ),
   );
 
-  /** Returns this run's lines, followed by those of the compared run. A client has the same color in both runs. */
+  /** Returns this run's lines, followed by the compared run's lines. A client has the same color in both runs. */
   function seriesOf(chart: RunChart, compared: RunChart | undefined): ChartSeries[] {
     const lines = [
       ...chart.lines.map((line) => ({ ...line, indexes: ownIndexes })),

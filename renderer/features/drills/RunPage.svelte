@@ -1,6 +1,6 @@
 <!--
-  The page of a finished drill run. It starts with a one-sentence verdict, the replay and the drill's main chart. The
-  details and a link to the next drill follow.
+  The page of a finished drill run. It starts with a one-sentence verdict, the replay and the drill's main chart,
+  followed by the detailed results.
 -->
 <script lang="ts">
   import Maximize from '@lucide/svelte/icons/maximize-2';
@@ -47,8 +47,8 @@
   const { cluster, drills, router } = getPage();
 
   /**
-   * The id of the probe (a series of fault tests of the user's own program) that this run belongs to, if any. The ids
-   * of such runs have the form `probe.ID.INDEX`.
+   * The id of the probe that this run belongs to, if any. A probe is a series of fault tests of the user's own program,
+   * and its runs have ids of the form `probe.ID.INDEX`.
    */
   const probeId = $derived(/^probe\.([^.]+)/.exec(runId)?.[1]);
   const breadcrumbs = $derived(

@@ -1,4 +1,7 @@
-<!-- The details of a verdict: record counts, the user's predictions and the phases of the longest outage. -->
+<!--
+  The details of a drill's verdict: record counts, the user's predictions, and the phases of the longest outage that
+  involved an election.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/rehearsal/timeline/election-phases.ts';

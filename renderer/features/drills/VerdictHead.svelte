@@ -1,4 +1,7 @@
-<!-- The head of a verdict: its status, one sentence on what happened, and the drill's lesson. -->
+<!--
+  The summary at the top of a drill's verdict: its status, one sentence on what happened, any unmet expectations, and
+  the drill's lesson.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildVerdictHeadline } from '../../../main/rehearsal/timeline/verdict-headline.ts';

@@ -1,6 +1,6 @@
 <!--
-  Adds zooming to a run's timeline and charts, by dragging or with Ctrl or ⌘ and the wheel. The buttons beside the
-  slider provide the keyboard equivalent.
+  Lets the user zoom a run's timeline and charts by dragging, or by scrolling while holding Ctrl or ⌘. Keyboard users
+  have the zoom buttons beside the replay slider.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
@@ -14,7 +14,7 @@
   };
   const { window: shown, lengthMs, onzoom, children }: Props = $props();
 
-  /** A movement of fewer pixels counts as a click. */
+  /** The minimum length of a drag, in pixels. A shorter movement counts as a click. */
   const dragMin = 6;
   const wheelStep = 0.002;
   let area = $state<HTMLElement>();
@@ -41,8 +41,8 @@
         .sort((one, other) => one - other)
         .map((offsetPx) => Math.round(timeAt(offsetPx)));
       if (fromMs !== undefined && toMs !== undefined) onzoom({ fromMs, toMs });
-      // Releasing the pointer also fires a click, which would move the replay cursor, so intercept that click. A drag
-      // that ends outside the page fires no click, so a timer removes the listener.
+      // Releasing the pointer also fires a click, which would move the replay cursor, so intercept that click. Remove
+      // the listener with a timer, because a drag that ends outside the page fires no click.
       const swallow = (event: Event): void => event.stopPropagation();
       addEventListener('click', swallow, { capture: true });
       setTimeout(() => removeEventListener('click', swallow, { capture: true }));

@@ -3,7 +3,7 @@ import { panTimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
 
 const whole = { fromMs: 0, toMs: 10_000 };
 
-test('parses the time window from the URL, and falls back to the whole run if it is invalid', () => {
+test('parses the time window from the URL, and falls back to the whole run for an invalid window', () => {
   expect(parseTimeWindow('2000', '3000', 10_000)).toEqual({ fromMs: 2000, toMs: 3000 });
   expect(parseTimeWindow('2000', '', 10_000)).toEqual({ fromMs: 2000, toMs: 10_000 });
   for (const [from, to] of [
@@ -28,7 +28,7 @@ test('limits zooming to the minimum width and to the length of the run', () => {
   expect(zoomTimeWindow(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
 });
 
-test('pans the window to reveal a time outside it', () => {
+test('pans the window to reveal a time that is out of view', () => {
   const part = { fromMs: 2000, toMs: 2800 };
   expect(panTimeWindow(part, 2500, 10_000)).toEqual(part);
   expect(panTimeWindow(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });

@@ -18,7 +18,10 @@ export function parseTimeWindow(from: string, to: string, lengthMs: number): Tim
   return fromMs >= 0 && toMs - fromMs >= narrowestMs ? { fromMs, toMs } : { fromMs: 0, toMs: lengthMs };
 }
 
-/** Scales the window by `factor`; a factor below 1 zooms in. The time `aroundMs` keeps its position on the page. */
+/**
+ * Scales the window by `factor`; a factor below 1 zooms in. The time `aroundMs` keeps its position on the page, unless
+ * the window would extend beyond the run.
+ */
 export function zoomTimeWindow(
   { fromMs, toMs }: TimeWindow,
   factor: number,
@@ -30,7 +33,7 @@ export function zoomTimeWindow(
   return within(aroundMs - share * widthMs, widthMs, lengthMs);
 }
 
-/** Pans the window just far enough to show `atMs` with a small margin. */
+/** Pans the window to show `atMs` with a small margin. The window stays unchanged if it already contains that time. */
 export function panTimeWindow({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
   const widthMs = toMs - fromMs;
   if (atMs >= fromMs && atMs <= toMs) return { fromMs, toMs };

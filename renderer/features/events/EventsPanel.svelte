@@ -36,8 +36,8 @@
 
   const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
   /**
-   * The keys of the collapsed bursts (rows of related events) that the user has expanded. The selected burst is
-   * expanded as well, even if it is not in this set.
+   * The keys of the event rows that the user has revealed by expanding a collapsed group. The group that contains the
+   * selected row is expanded as well.
    */
   let opened = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(foldRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened));
@@ -154,8 +154,8 @@
         {#if row.kind === 'fold'}
           {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
           <!--
-            This row needs no key handler. The arrow keys also move through collapsed events, and selecting one of them
-            expands its row.
+            This collapsible row needs no key handler. The list's arrow keys also select the events inside it, which
+            expands it.
           -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div

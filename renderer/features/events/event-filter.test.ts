@@ -44,7 +44,7 @@ it('traceEventCauses follows causes to the first event and stops at a cycle', ()
   expect(traceEventCauses(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
 });
 
-it('formatEventsAsCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {
+it('formatEventsAsCsv escapes quotes, and neutralizes cells that a spreadsheet would treat as formulas', () => {
   const hostile = event(3, { kind: 'client.error', client: 'producer', error: '=cmd', detail: 'a "quoted", text' });
   const cells = formatEventsAsCsv([hostile, { ...hostile, cause: '=1+1' }]).split('\n');
   expect(cells[1]).toContain('""quoted""');

@@ -16,8 +16,8 @@ export type EventFilter = {
   /** An event source such as `broker-2`, `supervisor` or `workload`, or an empty string for all. */
   readonly source: string;
   /**
-   * Whether to include the events of internal topics, which are numerous because an internal topic can have fifty
-   * partitions.
+   * Whether to include the events of internal topics and the schemas topic. They can be numerous, because an internal
+   * topic can have fifty partitions.
    */
   readonly withInternal: boolean;
 };

@@ -1,4 +1,4 @@
-// Summarizes the cluster's state in one headline, with the most serious problem first.
+// Summarizes the cluster's state in one headline, which leads with the most serious problem.
 
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';

@@ -32,7 +32,10 @@ export function describeLatestEvent(events: readonly JournalEvent[]): EventDescr
   };
 }
 
-/** Appends the time since the preceding fault, for example "…, 412 ms after broker 2 was killed." */
+/**
+ * Adds the time since the preceding fault, if it applies to this event. An example is "…, 412 ms after broker 2 was
+ * killed."
+ */
 function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
   const finder = new LatestFaultTracker();
   let fault: JournalEvent | null = null;
@@ -46,7 +49,8 @@ function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: rea
   const delay = formatDuration(since);
   const afterFault = `${delay} after ${describeFaultAsClause(fault.entry)}`;
   if (event.entry.kind !== 'client.recovered') return `${sentence.replace(/\.$/, '')}, ${afterFault}.`;
-  // This event's own sentence already ends with a duration, which usually equals the time since the fault.
+  // Replace the sentence instead of extending it. The original already ends with the outage's duration, which usually
+  // equals the time since the fault.
   const outage = formatDuration(event.entry.unavailableMs);
   return `Writes resumed ${afterFault}.${outage === delay ? '' : ` They were blocked for ${outage}.`}`;
 }

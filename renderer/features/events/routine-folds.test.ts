@@ -35,6 +35,6 @@ test('collapses the events of cluster startup, except for failures', () => {
   expect(rowsOf([started, started, frozen, started], 2)).toEqual(['3', '2', 'fold-0']);
 });
 
-test('an expanded row of routine events stays expanded after a newer event is added to it', () => {
+test('an expanded row of routine events stays expanded when a newer event joins the row', () => {
   expect(rowsOf([minor, minor, minor], -1, ['1'])).toEqual(['fold-0', '2', '1', '0']);
 });

@@ -1,5 +1,4 @@
-// Collapses consecutive routine events into one row, so that faults and their consequences stand out. This module has
-// no side effects.
+// Collapses consecutive routine events into one row, so that faults and their consequences stand out.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import { eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -9,7 +8,7 @@ export type EventRow =
   | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }
   | { readonly kind: 'fold'; readonly key: string; readonly bursts: readonly EventBurst[]; readonly isOpen: boolean };
 
-/** Minor events that are never folded, because they report a deliberate change or a lasting problem. */
+/** Event kinds that are never collapsed, because they report a deliberate change or a lasting problem. */
 const alwaysShown: ReadonlySet<JournalKind> = new Set([
   'config.changed',
   'assistant.called',
@@ -19,8 +18,8 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 ]);
 
 /**
- * Whether an event is routine and may be collapsed. Minor events are routine, and so are the events of cluster startup
- * (before `readyWallMs`). Failures and the kinds in `alwaysShown` never are.
+ * Whether an event is routine and may be collapsed. Minor events and the events of cluster startup (up to
+ * `readyWallMs`) are routine. The exceptions are failures, `cluster.ready` and the kinds in `alwaysShown`.
  */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
@@ -29,9 +28,9 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 }
 
 /**
- * Builds the rows of the event list from `bursts`, which must be ordered newest first. Consecutive routine bursts share
- * one collapsible row. That row is expanded if any of its bursts has a key in `opened`, so it stays expanded when new
- * bursts are added to it.
+ * Builds the rows of the event list from `bursts` (groups of related events), which must be ordered newest first. Two
+ * or more consecutive routine bursts share one collapsible row. That row is expanded if `opened` contains the key of
+ * any of its bursts, so it stays expanded when new bursts are added.
  */
 export function foldRoutineEvents(
   bursts: readonly EventBurst[],

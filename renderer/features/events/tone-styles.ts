@@ -1,4 +1,4 @@
-// The glyph that marks each tone of journal event.
+// The status icon for each tone (severity) of journal event.
 
 import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';

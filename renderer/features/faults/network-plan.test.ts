@@ -16,7 +16,7 @@ function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof
   return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), computeLinkCondition(left, link.from, link.to)]));
 }
 
-test("planFaults returns one fault for a link that is cut in both directions, and attaches a client link's fault to the broker", () => {
+test('planFaults merges a cut in both directions into one fault, and turns a client-to-broker cut into an inbound fault of the broker', () => {
   expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
     clear: [],
     add: [
@@ -27,7 +27,7 @@ test("planFaults returns one fault for a link that is cut in both directions, an
   });
 });
 
-test('healing one link of an isolated broker leaves its other links cut', () => {
+test("healing one link of an isolated broker leaves the broker's other links cut", () => {
   const faults = active(
     { kind: 'cut', brokerId: 1, peer: 'everyone', direction: 'both' },
     { kind: 'delay', brokerId: 2, peer: 3, direction: 'both', delayMs: 50, jitterMs: 0 },

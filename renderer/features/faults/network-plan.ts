@@ -1,5 +1,5 @@
-// Turns the user's edits in the network editor into the faults to clear and the faults to add. Links that were not
-// edited keep their current condition.
+// Turns the user's edits in the network editor into the faults to clear and the faults to add. A link's condition is
+// the combined effect of its faults, such as a cut or a delay. Links that were not edited keep their current condition.
 
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
@@ -26,8 +26,8 @@ export function linkKey({ from, to }: NetworkLink): string {
 }
 
 /**
- * Returns a directed link for every ordered pair of endpoints. Each broker is an endpoint, and all clients together
- * form one more.
+ * Returns a directed link for every ordered pair of distinct endpoints. Each broker is an endpoint, and all clients
+ * together form one more.
  */
 export function allNetworkLinks(brokerIds: readonly number[]): readonly NetworkLink[] {
   const ends: readonly LinkEnd[] = [...brokerIds, 'clients'];
@@ -78,7 +78,7 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // This link was not edited, but it may share a fault with an edited link. That fault will be cleared, so add it
+    // This link was not edited, but a fault that also covers an edited link is about to be cleared. Add that fault
     // again for this link alone.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;

@@ -58,7 +58,7 @@ test('the quorum majority counts voters that are down, but not brokers that were
   expect(predictControllers([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 
-test('predicts that an isolated controller node is replaced, is fenced as a broker, and stops leading its partitions', () => {
+test('predicts that isolating the active controller elects a new controller, fences the isolated broker and removes its partition leadership', () => {
   expect(predictForDraft(preset('Isolate the controller'))).toMatchObject({
     controllers: [2, 3],
     keepsController: false,
@@ -69,14 +69,14 @@ test('predicts that an isolated controller node is replaced, is fenced as a brok
   });
 });
 
-test('predicts that a controller loses its majority if it can receive but not send', () => {
+test('predicts that a controller that can receive but not send loses its majority', () => {
   expect(predictForDraft(preset('Controller cannot send'))).toMatchObject({
     keepsController: false,
     controllers: [2, 3],
   });
 });
 
-test('without any majority, no leaders change and acks=all writes block', () => {
+test('predicts that no leaders change and acks=all writes block when no voter reaches a majority', () => {
   const cut = { ...faultFreeLink, isCut: true };
   const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
   expect(predictForDraft(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
@@ -97,6 +97,6 @@ test('uses each topic’s own min.insync.replicas', () => {
   expect(prediction).toMatchObject({ fenced: [3], belowMinInSync: 1 });
 });
 
-test('slow links add their round-trip time to acks=all writes', () => {
+test('predicts that slow links add one round trip of delay to acks=all writes', () => {
   expect(predictForDraft(preset('Slow between brokers')).addedMs).toBe(200);
 });

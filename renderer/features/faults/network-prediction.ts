@@ -23,7 +23,7 @@ export type NetworkPrediction = {
   readonly belowMinInSync: number;
   /** Number of partitions where acks=all writes time out, because there is no controller to shrink the ISR. */
   readonly stuck: number;
-  /** Number of partitions whose leader is reachable by the other brokers but not by clients. */
+  /** Number of partitions whose predicted leader is cut off from the clients. */
   readonly unreachable: number;
   /** Latency added to acks=all writes: the longest round-trip delay between a leader and an in-sync follower. */
   readonly addedMs: number;

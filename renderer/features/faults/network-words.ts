@@ -1,4 +1,4 @@
-// Formats a link's condition for a grid cell, and the predicted effects of network faults, most severe first.
+// The texts of the network fault editor: endpoint names, link conditions and predicted effects.
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { linkConditionToFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';

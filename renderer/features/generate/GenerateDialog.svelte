@@ -90,8 +90,8 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Undo the selection for now. The select shows the chosen subject only after its schema has loaded, which
-            // can fail.
+            // Revert the dropdown for now. It switches to the chosen subject only after that subject's schema has
+            // loaded successfully.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);
           }}

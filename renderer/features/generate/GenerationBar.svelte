@@ -1,6 +1,6 @@
 <!--
-  Shows a bar above the cluster's screens for each message generator, with its topic, its actual rate and a Stop
-  button.
+  Shows a bar above the cluster's screens for each message generator. The bar reports the progress of a running
+  generator, or the result of a finished one.
 -->
 <script lang="ts">
   import Factory from '@lucide/svelte/icons/factory';

@@ -23,8 +23,8 @@ export class GenerateForm {
   problem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
   /**
-   * Whether the key schema and the value schema are unavailable. A flag is set if the schema failed to load or is still
-   * being looked up.
+   * Whether the key schema and the value schema are unavailable. A flag is set before a schema is looked up or when
+   * loading it fails, and is cleared on success.
    */
   #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaWriter | null>(null);
@@ -52,7 +52,7 @@ export class GenerateForm {
   );
 
   /**
-   * Whether keys or values would be written as plain text because their schema is unavailable. The dialog asks for the
+   * Whether keys or values would be written without their schema, because it is unavailable. The dialog asks for the
    * user's consent in that case.
    */
   readonly lacksSchema = $derived(
@@ -107,7 +107,10 @@ export class GenerateForm {
     this.#chooseKey();
   }
 
-  /** Picks a default key: the key schema, a field that looks like an id, or numbered keys. */
+  /**
+   * Resets the key source to a field that looks like an id, or else to numbered keys. If keys are generated from a
+   * schema, that choice is kept.
+   */
   #chooseKey(): void {
     if (this.key === 'schema') return;
     const id = this.fields.find((name) => /(?:id|key|number)$/i.test(name));

@@ -34,9 +34,8 @@
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
   /**
-   * The Undo button checks again whether an undo is possible each time this string changes. For a group without
-   * members, the string holds the committed offsets. An active group commits constantly, so its string holds only the
-   * member count.
+   * When this string changes, the Undo button checks again whether an undo is possible. It normally holds the committed
+   * offsets. While the group has members, it holds only their count, because an active group commits constantly.
    */
   const committed = $derived(
     group.members.length > 0
@@ -47,7 +46,8 @@
   $effect(() => void older.load(cluster.bridge.request('groups.events', { groupId })));
   let seen: readonly JournalEvent[] = [];
   /**
-   * This group's events. The array keeps its identity until they change, so the history is not rebuilt on every delta.
+   * This group's events. The same array is returned until they change, so that the history is not rebuilt on every
+   * cluster update.
    */
   const events = $derived.by(() => {
     const all = mergeOlderEvents(older.value, model.current.events);
@@ -89,9 +89,10 @@
   ]);
 
   /**
-   * The effect of the deletion that is being confirmed. `partitions` counts the committed offsets that it removes. A
-   * consumer would afterwards reread `again` records with `auto.offset.reset=earliest`, or skip `skipped` records with
-   * `latest`.
+   * The effect of the offset deletion that is being confirmed:
+   * - `partitions` is the number of committed offsets that it removes.
+   * - `again` is the number of records that would be reread with `auto.offset.reset=earliest`.
+   * - `skipped` is the number of records that would be skipped with `auto.offset.reset=latest`.
    */
   const deletionImpact = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {

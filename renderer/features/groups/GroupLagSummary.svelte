@@ -1,4 +1,4 @@
-<!-- A group's status and key lag figures, with a warning for each reason why the lag may mislead. -->
+<!-- A group's status and main lag figures, with warnings if the lag may be misleading. -->
 <script lang="ts">
   import { listLagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
@@ -44,7 +44,7 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // Ignore the problems of partitions whose lag is unknown, because `listLagWarnings` already warns about those
+    // Ignore time-lag errors for partitions whose lag is unknown, because `listLagWarnings` already warns about those
     // partitions.
     const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
     const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;

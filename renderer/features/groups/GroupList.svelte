@@ -39,8 +39,8 @@
   const feed = new LagTimesFeed();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
-   * Returns the ids of the listed groups that have the most lag. The "Time behind" column is filled only for these
-   * groups, because it costs one fetch per lagging partition.
+   * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
+   * because it costs one fetch per lagging partition.
    */
   const measuredIds = (): readonly string[] =>
     rows

@@ -17,10 +17,7 @@
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
   const detail = new RequestState<GroupDetail>();
-  /**
-   * A string that changes with the group's membership or state, but not with its offsets. The members are reloaded when
-   * it changes.
-   */
+  /** The members are reloaded when this string changes. It leaves out the offsets, which change constantly. */
   const version = $derived(`${group.groupId} ${group.generation} ${group.state} ${group.members.length}`);
   const groupId = $derived(group.groupId);
   $effect(() => {

@@ -13,7 +13,7 @@
   type Props = { picture: RebalanceDiagram; rebalance: Rebalance };
   const { picture, rebalance }: Props = $props();
 
-  /** Maximum number of member lanes. A caption reports any that are omitted. */
+  /** Maximum number of members in the timeline. A caption reports any that are omitted. */
   const lanesMax = 100;
   const lanes = $derived(picture.lanes.slice(0, lanesMax));
   const axis = $derived(diagramTimeAxis(picture, rebalance.wallMs));
@@ -23,7 +23,10 @@
   const since = (atMs: number): string =>
     `${atMs < rebalance.wallMs ? '−' : ''}${formatDuration(Math.abs(atMs - rebalance.wallMs))}`;
 
-  /** Returns the longest label that fits in a bar of the given width. */
+  /**
+   * Returns the label for a bar of unassigned partitions. `percent` is the bar's width, and narrow bars get a shorter
+   * label or none.
+   */
   function gapText(percent: number, count: number): string {
     if (percent < 2) return '';
     return percent < 9 ? `${count}` : plural(count, 'partition');

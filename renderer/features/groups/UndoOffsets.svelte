@@ -10,7 +10,7 @@
 
   type Props = {
     groupId: string;
-    /** The button rechecks whether an undo is possible whenever this key changes. */
+    /** Changing this value makes the button check again whether an undo is possible. */
     version?: string;
     size?: 'normal' | 'small';
   };
@@ -28,8 +28,7 @@
     const next = button.nextElementSibling;
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
-    // Reload the last change even if the undo was rejected, because a rejection means that the group has changed since
-    // the button was shown.
+    // Reload the last change even if the undo failed, because the group may have changed since the button was shown.
     await reload();
     isUndoing = false;
     await tick();

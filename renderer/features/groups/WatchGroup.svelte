@@ -10,7 +10,7 @@
 
   async function toggle(): Promise<void> {
     const isWatched = group.isWatched !== true;
-    // A browser prompts for the permission only in response to a click.
+    // Request the notification permission here, because browsers may show the prompt only in response to a click.
     if (isWatched && 'Notification' in window && Notification.permission === 'default') {
       void Notification.requestPermission();
     }

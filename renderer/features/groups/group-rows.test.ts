@@ -22,7 +22,7 @@ it('timeToDrainText estimates a time only if the group is catching up', () => {
   expect(timeToDrainText(sample, 1)).toBe('≈ 9.0 s');
   expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('not draining');
   expect(timeToDrainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
-  // This case is a group that has lag but no consumers, for example after an offset reset.
+  // A group can have lag but no consumers, for example after an offset reset.
   expect(timeToDrainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
   expect(timeToDrainText({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
   expect(timeToDrainText({ ...sample, lag: null }, 1)).toBe('—');

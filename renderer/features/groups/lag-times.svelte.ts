@@ -9,8 +9,8 @@ export class LagTimesFeed {
   refusal = $state.raw<ErrorResponse | null>(null);
 
   /**
-   * Requests the groups' time lag now, and again `intervalMs` after each response. Returns a function that stops the
-   * polling.
+   * Requests the groups' time lag now, and again `intervalMs` after each response. No request is sent while the page is
+   * hidden. Returns a function that stops the polling.
    */
   follow(bridge: Bridge, groupIds: () => readonly string[], intervalMs: number): () => void {
     let isEnded = false;

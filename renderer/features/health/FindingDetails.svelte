@@ -1,4 +1,4 @@
-<!-- Shows one finding with its consequences, its fix and the affected resources. -->
+<!-- Shows one finding of the health check, with its consequences, the suggested fix and the affected resources. -->
 <script lang="ts">
   import { checkNames, type Finding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';

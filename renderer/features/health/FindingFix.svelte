@@ -1,4 +1,7 @@
-<!-- A finding's fix: its description, buttons that open the dialogs that apply it, and its commands. -->
+<!--
+  The suggested fix for a health check finding. It shows a description and, where available, buttons and shell commands
+  that apply the fix.
+-->
 <script lang="ts">
   import type { Finding } from '../../../main/contract/findings.ts';
   import { getModel, getPage } from '../../state/context.ts';

@@ -11,7 +11,7 @@
 
   type Props = {
     report: CheckReport;
-    /** Whether the cluster has changed since the check. An outdated report must not look like a current pass. */
+    /** Whether the cluster has changed since the check. If so, the tab must not present the old result as current. */
     isOutdated: boolean;
     /** Runs the check again. Null while a check is in progress. */
     onrecheck: (() => void) | null;

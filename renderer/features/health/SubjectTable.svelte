@@ -1,4 +1,6 @@
-<!-- Lists what a finding or an outage affects. The lists can be filtered, and only their visible rows are rendered. -->
+<!--
+  A filterable table of the resources, such as partitions and groups, that a health check finding or an outage affects.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';

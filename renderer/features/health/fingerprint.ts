@@ -5,8 +5,8 @@ import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /**
- * Hashes the state of brokers, leaders, replicas and ISRs. Offsets and rates are left out, because they change
- * constantly and do not affect an outage prediction.
+ * Hashes the state that outage predictions depend on, such as live brokers, leaders, replicas and ISRs. Offsets and
+ * rates are left out, because they change constantly and do not affect a prediction.
  */
 export function replicationFingerprint({ brokers, facts, groups, partitions }: ClusterModel): number {
   let hash = 0;

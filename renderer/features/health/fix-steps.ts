@@ -1,4 +1,5 @@
-// Turns a finding's fix into what the screen offers: a script to copy, and the dialogs and pages that apply the fix.
+// Turns the suggested fix for a health check finding into a shell script, and into links to the dialogs and pages that
+// apply it.
 
 import type { Finding } from '../../../main/contract/findings.ts';
 import type { Query, ScreenName } from '../../state/route.ts';
@@ -25,7 +26,7 @@ export function reassignmentForFix({ fix }: Finding): ReassignmentDialogTarget |
   return moves.length === 0 ? null : { topics: [...new Set(moves.map(({ topic }) => topic))], moves };
 }
 
-/** Returns the page of each topic setting that the fix changes, with that setting's editor open. */
+/** Returns a link for each topic config that the fix changes. The link opens the editor for that config. */
 export function configPagesForFix({ fix }: Finding): FixPage[] {
   return fix.actions.flatMap((action) =>
     action.kind !== 'set-topic-settings'

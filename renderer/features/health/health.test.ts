@@ -11,7 +11,7 @@ import { buildFixScript } from './fix-steps.ts';
 import { listAffectedByOutage, routeForAffectedItem } from './subjects.ts';
 import { parseOutageTargetsParameter, formatOutageTargetsParameter } from './what-if-address.ts';
 
-test('outage targets round-trip through the URL even if a rack name contains a comma, and malformed entries are reported', () => {
+test('outage targets round-trip through the URL, including rack names with commas, and malformed entries are reported', () => {
   const targets: OutageTarget[] = [
     { kind: 'broker', id: 2 },
     { kind: 'rack', name: 'a,b %2C' },
@@ -29,7 +29,7 @@ test('the replication fingerprint changes with the ISR or min.insync.replicas, b
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
-test('outageSubjects lists the affected partitions and groups, and marks those that were already failing before the outage', () => {
+test('listAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
   const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
   const rows = listAffectedByOutage(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
@@ -42,7 +42,7 @@ test('outageSubjects lists the affected partitions and groups, and marks those t
   ]);
 });
 
-test('fixScript quotes a bootstrap address that contains shell metacharacters', () => {
+test('buildFixScript quotes a bootstrap address that contains shell metacharacters', () => {
   expect(buildFixScript(['fix'], 'a:1,b:2')).toBe('BOOTSTRAP=a:1,b:2\nfix');
   expect(buildFixScript(['fix'], '[::1]:9092')).toBe("BOOTSTRAP='[::1]:9092'\nfix");
 });

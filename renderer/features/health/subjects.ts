@@ -19,7 +19,7 @@ export type AffectedItemList = { readonly id: string; readonly label: string; re
 
 const namesInNoteMax = 3;
 
-/** Returns the screen and path of the subject's page, or null if it has none. */
+/** Returns the screen and path of the item's page, or null if it has none. */
 export function routeForAffectedItem({ kind, name }: AffectedItem): ['topics' | 'groups' | 'brokers', string[]] | null {
   if (kind === 'text') return null;
   if (kind !== 'partition') return [`${kind}s`, [name]];
@@ -43,7 +43,7 @@ export function listAffectedByFinding({ details, affected }: Finding): AffectedI
   ].filter(({ rows }) => rows.length > 0);
 }
 
-/** Lists what an outage affects, with the most severe effects first. */
+/** Lists the partitions and the groups that an outage affects. Each list starts with the most severe effects. */
 export function listAffectedByOutage(prediction: OutagePrediction): AffectedItemList[] {
   const { already, unknown } = prediction;
   const partitions = (names: readonly string[], note: string, before: readonly string[] = []): AffectedItem[] => {

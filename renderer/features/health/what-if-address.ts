@@ -1,4 +1,5 @@
-// Stores the brokers and racks that are selected for an outage prediction in the URL, as in `?without=broker:2,rack:a`.
+// Converts the brokers and racks selected for an outage prediction to and from a URL parameter, as in
+// `?without=broker:2,rack:a`.
 
 import {
   formatOutageTarget,

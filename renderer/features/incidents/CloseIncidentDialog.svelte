@@ -1,4 +1,4 @@
-<!-- Asks before an incident is closed, because closing reveals its cause and cannot be undone. -->
+<!-- Asks for confirmation before an incident is closed, because closing reveals its cause and cannot be undone. -->
 <script lang="ts">
   import { formatCauseOrRepair, incidentCauses, type OnCallView } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';

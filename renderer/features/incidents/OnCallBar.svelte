@@ -1,5 +1,6 @@
 <!--
-  A bar shown on other screens during an incident, with the elapsed time and buttons to report a problem or return.
+  A bar that keeps a simulated incident in view while the user is on another screen. It shows the elapsed time, and has
+  buttons to report a problem and to return to the incident.
 -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';

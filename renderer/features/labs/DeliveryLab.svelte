@@ -50,7 +50,7 @@
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // This effect reloads the results and starts the next queued fault, but only when no drill is running.
+    // Whenever no drill is running, reload the results and start the next queued fault.
     if (running !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
     const [next, ...others] = untrack(() => waiting);

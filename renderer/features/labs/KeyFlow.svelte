@@ -1,6 +1,6 @@
 <!--
-  A flow diagram from keys to partitions to consumers or brokers, which highlights the overloaded ones. All values are
-  shown as text, and the bands only illustrate them.
+  A flow diagram from keys to partitions, and on to consumers or brokers. It highlights overloaded consumers and
+  brokers. The bands only illustrate values that are also shown as text.
 -->
 <script lang="ts">
   import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';
@@ -20,13 +20,13 @@
     skew: SkewMetrics;
     recordBytes: number;
     /**
-     * The fraction of all records at which a partition's bar is full. Diagrams shown side by side get the same value,
-     * so that they have the same scale.
+     * The scale of the bars: a partition that receives this fraction of all records gets a full bar. Diagrams shown
+     * side by side share this value.
      */
     most: number;
     /** Available height in pixels. */
     room?: number;
-    /** Partitions to highlight, because the looked-up key maps to them. */
+    /** Partitions to highlight, because they receive the key that the user has looked up. */
     marked?: ReadonlySet<number>;
     onkey?: (key: string) => void;
   };

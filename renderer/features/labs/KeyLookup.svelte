@@ -1,6 +1,6 @@
 <!--
-  A field in which the user types a key. It shows the key's hash, and the partition and consumer that get the key
-  before and after the proposed fix for key skew.
+  A field in which the user types a key. It shows the key's hash, and the partitions and consumers that receive the
+  key, both in the current setup and with the proposed fix for key skew.
 -->
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';

@@ -24,8 +24,8 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const model = getModel();
-  // The list of broker ids is a new array after every cluster update. As a JSON string it compares equal, so the loads
-  // are recomputed only when the ids change.
+  // `usableBrokerIds` returns a new array after every cluster update. Depend on its JSON text instead, so that an
+  // update causes the loads to be recomputed only if the ids change.
   const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
   const setup = $derived(readKeyLabSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
@@ -37,8 +37,8 @@
   const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * A suggestion to add consumers instead of splitting hot keys, which breaks their ordering. It is offered only if
-   * more consumers would remove the overload, and so never when a broker is the bottleneck.
+   * If the proposed fix splits hot keys, which breaks their ordering, this suggests adding consumers instead. It is
+   * null if more consumers would not be enough, and in the scenario where a broker is the bottleneck.
    */
   const cheaper = $derived.by(() => {
     const fix =

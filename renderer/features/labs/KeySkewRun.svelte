@@ -1,4 +1,7 @@
-<!-- A live run of the key-skew lab: measured load and lag, a form to apply the fix mid-run, and the time to drain. -->
+<!--
+  A live run of the key-skew lab. It shows the measured load and lag, lets the user change the partitions, consumers or
+  keys during the run, and reports how long the lag then takes to drain.
+-->
 <script lang="ts">
   import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { areLayoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
@@ -38,8 +41,8 @@
   const measured = $derived(buildMeasuredFlowData(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /**
-   * The fraction of all records at which a partition's bar is full. It comes from the computed loads instead of the
-   * measured ones, so that the scale does not change with every sample.
+   * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It comes from the
+   * computed loads instead of the measured ones, so that the scale does not change with every sample.
    */
   const most = $derived(
     Math.max(

@@ -1,4 +1,4 @@
-<!-- Fields for the skew fix: the partition count, the consumer count and the keying strategy. -->
+<!-- Fields for the proposed fix for key skew: the partition count, the consumer count and the keying strategy. -->
 <script lang="ts">
   import type { KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,6 @@
-<!-- A stacked bar of the records delivered once, twice, lost or unknown. Small segments keep a minimum width. -->
+<!--
+  A stacked bar of record outcomes: delivered once, duplicated, lost or unknown. Small segments keep a minimum width.
+-->
 <script lang="ts">
   import type { LedgerOutcome, LedgerCounts } from '../../../main/contract/drill-views.ts';
 

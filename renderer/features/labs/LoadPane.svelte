@@ -1,4 +1,7 @@
-<!-- One of the two panes of the key-skew comparison. It shows a layout's settings, metrics, diagram and summary. -->
+<!--
+  One of the two panes of the key-skew comparison. It shows the settings, metrics, diagram and summary of either the
+  current setup or the proposed fix.
+-->
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
@@ -23,7 +26,7 @@
     room: number;
     marked: ReadonlySet<number>;
     price: string | null;
-    /** An alternative fix that preserves key order. */
+    /** A suggestion to add consumers instead of splitting hot keys, and a callback that applies it. */
     cheaper?: { readonly sentence: string; readonly use: () => void } | null;
     fields: Snippet;
     onkey: (key: string) => void;

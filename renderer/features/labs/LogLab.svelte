@@ -29,8 +29,8 @@
   const scenario = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
   const view = $derived(scenario && model.current.partitions.get(scenario.topic)?.[0]);
   /**
-   * The log end offset according to the last produce response. The cluster model reports a new log end offset slightly
-   * later, so it may be outdated when the next write starts.
+   * The log end offset according to the last produce response. The next write needs it because the cluster model is
+   * updated slightly later and may still have the old offset.
    */
   let lastAcknowledged = { topic: '', end: 0 };
   const written = (): number =>
@@ -65,7 +65,8 @@
           configs: scenario.configs,
         });
       }
-      // Send two batches, because a single one would exceed Kafka's default limit of about 1 MB.
+      // Split the records into two batches, because all the updates together exceed Kafka's default batch size limit of
+      // about 1 MB.
       for (const some of [records.slice(0, updatesPerWrite / 2), records.slice(updatesPerWrite / 2)]) {
         if (some.length === 0) continue;
         const input = { topic: scenario.topic, compression: 'none', acks: -1, records: some } as const;

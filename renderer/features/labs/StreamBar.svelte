@@ -1,4 +1,6 @@
-<!-- Fields that define the lab's stream: the key distribution, record rate, record size and processing time. -->
+<!--
+  Fields that define the key-skew lab's workload: the key distribution, record rate, record size and processing time.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';

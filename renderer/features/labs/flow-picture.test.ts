@@ -13,7 +13,7 @@ const setup: KeyLabSetup = {
 };
 const load = computeKeyLoad(setup, expandKeyStream(setup.stream));
 
-test('layOutFlowDiagram stacks the keys vertically, and the bands into the busiest partition fill its row', () => {
+test("layOutFlowDiagram stacks the keys vertically, and fills the busiest partition's row with bands", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
   const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
@@ -28,7 +28,7 @@ test('layOutFlowDiagram stacks the keys vertically, and the bands into the busie
   expect(low - high).toBeCloseTo(rowHeight - 3, 0);
 });
 
-test('builds a block for each run of adjacent partitions of a consumer, for both predicted and measured loads', () => {
+test('builds one block per range of adjacent partitions that a consumer owns, for both predicted and measured loads', () => {
   const computed = buildPredictedFlowData(setup, load);
   expect(computed.blocks.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],

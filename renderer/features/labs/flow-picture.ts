@@ -19,7 +19,10 @@ export type PartitionFlowRow = {
 /** A consumer or a broker, drawn beside its partitions. */
 export type FlowBlock = {
   readonly name: string;
-  /** The load as a fraction of the capacity, or null without a known capacity. A computed load can exceed 1. */
+  /**
+   * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A computed load
+   * can exceed 1.
+   */
   readonly busyShare: number | null;
   readonly perSecond: number;
   readonly lag: number | null;
@@ -35,7 +38,7 @@ export type FlowDiagramData = {
   readonly flows: KeyLoadDistribution['flows'];
   /** The partitions in display order. */
   readonly rows: readonly PartitionFlowRow[];
-  /** Whether the blocks are the partitions' consumers or their leaders. */
+  /** Whether the blocks represent the partitions' consumers or the brokers that lead them. */
   readonly side: 'Consumers' | 'Brokers';
   readonly blocks: readonly FlowBlock[];
 };
@@ -80,15 +83,16 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribut
 }
 
 /**
- * A broker's link counts as saturated when its records use more than this fraction of its bandwidth. The threshold is
- * below 1 because protocol overhead and pauses between fetches use the remainder.
+ * A broker counts as saturated when the records that it sends use more than this fraction of its bandwidth. The
+ * threshold is below 1 because protocol overhead and pauses between fetches use the remainder.
  */
 export const bandwidthSaturationThreshold = 0.85;
 
 /**
- * Returns the fraction of a broker's bandwidth that is in use, or null if the bandwidth is unlimited. The result is
- * capped at 1. The measured rate can exceed the limit, because it includes all of a response that began before the
- * measuring window.
+ * Returns the fraction of a broker's bandwidth that is in use, or null if the bandwidth is unlimited.
+ *
+ * The measured rate can exceed the limit, because it includes all of a response that began before the measuring window.
+ * The result is therefore capped at 1.
  */
 export function brokerBandwidthUtilization({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
   return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
@@ -140,7 +144,7 @@ export type FlowDiagramLayout = {
   readonly bands: readonly KeyFlowBand[];
 };
 
-/** The diagram aims for at least this height in pixels, even if less space is available. */
+/** Row heights are computed as if at least this many pixels were available, even if the pane is smaller. */
 const diagramHeightMin = 312;
 const rowHeightMin = 14;
 const rowHeightMax = 48;
@@ -152,8 +156,8 @@ export const bandViewBoxWidth = 100;
 /**
  * Computes the positions of the keys, bands and partition rows in the key flow diagram.
  *
- * `most` sets the scale: the bands into a partition fill its row if the partition receives this fraction of all
- * records. `rowOf` returns the row index of a partition.
+ * `most` sets the scale: a partition that receives this fraction of all records has its row filled with bands. `rowOf`
+ * returns the row index of a partition.
  */
 export function layOutFlowDiagram(
   flows: KeyLoadDistribution['flows'],

@@ -10,7 +10,7 @@ const query = (name: string): string => (name === 'case' ? 'broker' : '');
 const setup = readKeyLabSetup(query, '', [4, 5, 6]);
 const keys = expandKeyStream(setup.stream);
 
-test('the `case=broker` scenario overloads one broker, but no other broker and no consumer', () => {
+test('the `case=broker` scenario overloads exactly one broker and no consumer', () => {
   const load = computeKeyLoad(setup, keys);
   const { rows, blocks } = buildPredictedFlowData(setup, load);
   expect(rows.map(({ partition }) => partition)).toEqual([0, 3, 6, 9, 1, 4, 7, 10, 2, 5, 8, 11]);
@@ -28,6 +28,6 @@ test('splitting the hot keys keeps every broker below 85 % of its bandwidth', ()
   expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
 });
 
-test('linkLoadOf returns null for a broker whose bandwidth limit was removed', () => {
+test('brokerBandwidthUtilization returns null for a broker without a bandwidth limit', () => {
   expect(brokerBandwidthUtilization({ id: 1, bytesPerSecond: 500, bytesPerSecondMax: null })).toBeNull();
 });

@@ -1,4 +1,4 @@
-// Tracks the key-skew lab's run. Its history is requested once, and updates are pushed.
+// Tracks the key-skew lab's live run. It requests the run's history once, and then receives updates from the engine.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';

@@ -63,21 +63,21 @@ test('parses uniq -c output, where the count precedes the key', () => {
   ]);
 });
 
-test('keeps a line with an unreadable count and reports it as uncounted', () => {
+test('gives a line with an unreadable count a weight of 1, and reports the line in `uncounted`', () => {
   expect(parseKeyList('shoes,n/a\ngames,800\nbooks,15\n')).toMatchObject({
     keys: [{ key: 'shoes', weight: 1 }, { key: 'games' }, { key: 'books' }],
     uncounted: 1,
   });
 });
 
-test('keeps keys that contain commas or numbers intact, including on the first line', () => {
+test('does not split keys that contain commas or numbers, or mistake the first key for a header', () => {
   const keysOf = (text: string): string[] => parseKeyList(text).keys.map(({ key }) => key);
   expect(keysOf('Doe, John\nRoe, Jane\n')).toEqual(['Doe, John', 'Roe, Jane']);
   expect(keysOf('customer 17\n4711\n-\n')).toEqual(['customer 17', '4711', '-']);
   expect(keysOf('shoes')).toEqual(['shoes']);
 });
 
-test('the key-skew lab defaults to three hot keys, and proposes a composite key as the fix', () => {
+test('the key-skew lab defaults to three hot keys, and proposes a composite key to fix the skew', () => {
   const setup = readKeyLabSetup(() => '', '', [1, 2, 3]);
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });

@@ -55,8 +55,8 @@ export function parseKeyList(text: string): ParsedKeyList {
   let [lines, uncounted] = [0, 0];
   for (const [index, row] of rows.entries()) {
     const { key, weight } = weigh(row);
-    // Skip empty keys and a header line such as `key,count`. The first line is a header if it has a word where the
-    // other lines have a count.
+    // Skip empty keys and a header line such as `key,count`. The first line is treated as a header if it has no count
+    // and looks like two column names.
     if (key === '' || (index === 0 && weight === null && rows.length > 1 && headerLinePattern.test(row))) continue;
     lines += 1;
     if (weight === null) uncounted += 1;
@@ -71,8 +71,8 @@ const headerLinePattern = /^(?!.*(?:\bn\/?a\b|\bnan\b|\binf))[\p{L}"'_ .()-]+[,;
 type ParsedKeyLine = { readonly key: string; readonly weight: number | null };
 
 /**
- * Detects the column format that most lines use, and returns a parser that applies this format to every line, so that
- * keys containing commas or numbers stay intact.
+ * Detects the column format that most lines use, and returns a parser for it. Using one format for every line keeps
+ * keys that contain commas or numbers intact.
  */
 function layoutOf(rows: readonly string[]): (row: string) => ParsedKeyLine {
   const layouts = [parseKeyThenCount, parseCountThenKey, countOfUniq] as const;

@@ -14,8 +14,8 @@ export type KeyDistributionKind = KeyDistribution['kind'];
 /** These keys hash to partitions 0, 1 and 2 of 12, which the range assignor gives to one consumer. */
 const hotConsumerKeys = 'shoes 20, games 20, phones 20';
 /**
- * These keys hash to partitions 0, 3 and 6 of 12. Those partitions have the same leader, but are assigned to three
- * different consumers.
+ * These keys hash to partitions 0, 3 and 6 of 12. With three brokers, those partitions have the same leader, but are
+ * assigned to three different consumers.
  */
 const hotBrokerKeys = 'shoes 20, watches 20, toys 20';
 /**
@@ -49,7 +49,9 @@ export function readHotKeysText(query: Query): string {
   return query('hot') || (isHotBrokerCase(query) ? hotBrokerKeys : hotConsumerKeys);
 }
 
-/** Returns the ids of up to three brokers for the lab's topic. It picks active brokers, unless none is active. */
+/**
+ * Returns the ids of up to three active brokers for the lab's topic. If no broker is active, it picks from all brokers.
+ */
 export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
   const active = brokers.filter(({ registration }) => registration === 'active');
   return (active.length > 0 ? active : brokers).slice(0, brokersMax).map(({ id }) => id);
@@ -106,8 +108,8 @@ function readStream(query: Query, list: string): KeyDistribution {
 export const keyingStrategyKinds = ['composite', 'plain', 'none'] as const;
 
 /**
- * Reads the proposed fix from the URL parameters. By default, it keeps the current partition and consumer counts and
- * uses a composite key.
+ * Reads the proposed fix for key skew from the URL parameters. By default, the fix keeps the current partition and
+ * consumer counts and uses a composite key.
  */
 export function readProposedKeyLabLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
   const kind = keyingStrategyKinds.find((each) => each === query('keying')) ?? 'composite';

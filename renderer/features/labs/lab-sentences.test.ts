@@ -43,7 +43,7 @@ test('describeLayoutDrawbacks explains the cost of each fix for key skew', () =>
   );
 });
 
-test('suggests adding consumers if that alone removes the overload', () => {
+test('suggests adding consumers when more consumers alone would remove the overload', () => {
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
@@ -55,7 +55,7 @@ test('suggests adding consumers if that alone removes the overload', () => {
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('describeKeyLabRun reports how the lag developed after the fix was applied', () => {
+test('describeKeyLabRun reports whether the lag drained after the key skew was fixed', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

@@ -1,4 +1,5 @@
-// The key-skew lab's explanations of a load, of the drawbacks of a fix, and of a run.
+// Builds the key-skew lab's explanatory sentences, such as which consumer is overloaded and what a proposed fix would
+// cost.
 
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import type { BrokerLoad } from '../../../main/rehearsal/labs/models/broker-load.ts';
@@ -30,7 +31,7 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
   return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
 }
 
-/** Describes whether the busiest broker can send its records, and how fast the lag of its partitions grows. */
+/** Describes whether the busiest broker has enough bandwidth, and if not, how fast the lag of its partitions grows. */
 export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly BrokerLoad[]): string {
   const [busiest] = brokers.toSorted((a, b) => b.utilisation - a.utilisation);
   if (busiest === undefined || busiest.utilisation <= 1)

@@ -4,7 +4,7 @@
 export type RankedPartition = {
   readonly partition: number;
   readonly share: number;
-  /** Combined share of this partition and all lower-ranked ones. */
+  /** The combined share of this partition and all partitions before it in ascending order of load. */
   readonly cumulative: number;
 };
 

@@ -12,7 +12,7 @@ export type CleanupScenario = {
 
 /** The smallest segment size that Kafka allows. A thousand updates fill one segment. */
 const segmentBytes = 1_048_576;
-/** The interval at which the lab triggers a retention check of its topic while its page is open. */
+/** The interval at which the lab triggers a retention check of its topic while the retention scenario is shown. */
 export const retentionCheckMs = 5000;
 
 export const cleanupScenarios: readonly CleanupScenario[] = [

@@ -7,7 +7,7 @@ import { parameterRanges } from './key-setup.ts';
 /** Maximum length of the topic list, because a cluster may have thousands of topics. */
 const topicsMax = 500;
 
-/** Returns the non-internal topics whose partition count the lab supports. */
+/** Returns up to `topicsMax` non-internal topics whose partition count the lab supports. */
 export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
   const [, most] = parameterRanges.partitions;
   return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);

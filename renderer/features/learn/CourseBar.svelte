@@ -36,8 +36,8 @@
       beginStep(page, next.step);
       return;
     }
-    // This lesson has no step to continue with. Open the Learn screen instead of the next step, so that the user sees
-    // the next lesson's introduction first.
+    // The next unfinished step, if there is one, is in another lesson. Open the Learn screen instead of that step, so
+    // that the user sees the lesson's introduction first.
     preferences.courseStep = null;
     router.go('learn', [], next === null ? {} : { lesson: next.lesson.id });
   }

@@ -1,4 +1,4 @@
-<!-- Glossary terms, each with its explanation and a link to the place where it can be seen. -->
+<!-- A list of glossary terms, each with its explanation and a link to a related screen or drill. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { screenDefinitions } from '../../state/screen-list.ts';

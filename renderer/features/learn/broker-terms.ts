@@ -1,4 +1,5 @@
-// The glossary's terms for logs, replication and KRaft. Defaults are those of Apache Kafka 4.3.1.
+// The glossary's terms for logs, replication and KRaft. The config defaults that they mention are those of Apache Kafka
+// 4.3.1.
 
 import { drillLink, everydayTerm, places, term } from './glossary-term.ts';
 

@@ -1,4 +1,5 @@
-// The glossary's terms for producers, consumers and connections. Defaults are those of Apache Kafka 4.3.1.
+// The glossary's terms for producers, consumers, connections, access control and schemas. The config defaults that they
+// mention are those of Apache Kafka 4.3.1.
 
 import { drillLink, everydayTerm, places, term } from './glossary-term.ts';
 

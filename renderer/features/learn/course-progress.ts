@@ -1,4 +1,4 @@
-// The user's position in the course.
+// Helpers for navigating the steps of the course.
 
 import type { DrillSummary } from '../../../main/contract/drill-views.ts';
 import { type CourseStep, type Lesson, lessons, type PageAddress } from '../../../main/rehearsal/timeline/course.ts';

@@ -12,11 +12,11 @@ test.each([
   ['acks=all needs min.insync.replicas', ['acks', 'min.insync.replicas']],
   ['my-transactions, transactions_2 and segment.jitter.ms', []],
   ['Its private key', []],
-])('finds in the text %j the glossary terms %j', (text, names) => {
+])('the text %j contains the glossary terms %j', (text, names) => {
   expect(namesIn(text)).toEqual(names);
 });
 
-test('every spelling finds its own term', () => {
+test('every name and alias in the glossary matches only its own term', () => {
   for (const { name, aliases } of glossary) {
     for (const spelling of [name, ...aliases]) expect(namesIn(spelling), spelling).toEqual([name]);
   }
@@ -35,7 +35,7 @@ test('every drill that the glossary links to is part of the course', () => {
   expect(drills).toEqual(expect.arrayContaining(linked));
 });
 
-test('a search lists the exact term before those that mention it', () => {
+test('a search lists the exact match before other terms that mention the search text', () => {
   const names = searchGlossary('epoch').map(({ name }) => name);
   expect(names.slice(0, 2)).toEqual(['Epoch', 'Leader epoch']);
   expect(names).toContain('Split brain');

@@ -29,7 +29,7 @@ export function findTerms(text: string): readonly TermMatch[] {
   });
 }
 
-/** Returns the terms in order of their first appearance. */
+/** Returns the distinct glossary terms in `texts`, in order of their first appearance. */
 export function distinctTermsIn(texts: readonly string[]): readonly GlossaryTerm[] {
   return [...new Set(texts.flatMap((text) => findTerms(text).map(({ term }) => term)))];
 }

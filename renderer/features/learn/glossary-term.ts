@@ -11,7 +11,7 @@ export type GlossaryTerm = {
   readonly name: string;
   /** Other spellings on the screens. Plurals in -s and -es are matched automatically. */
   readonly aliases: readonly string[];
-  /** One sentence that is true of Apache Kafka 4.3.1. */
+  /** A one-sentence explanation. Statements about Kafka must be true of Apache Kafka 4.3.1. */
   readonly explanation: string;
   readonly place: GlossaryLinkTarget;
   /**

@@ -1,5 +1,5 @@
-// Finds glossary terms in the rendered DOM and provides their tooltips. Screens therefore need no markup for terms,
-// which would change accessible names.
+// Finds glossary terms in the rendered DOM and provides their tooltips. This avoids wrapping each term in markup, which
+// would change the accessible names of elements.
 //
 // Two attributes adjust the search. `data-no-terms` excludes an element. `data-term` treats an element as a label, so
 // that even very common terms in it get a tooltip.
@@ -11,8 +11,8 @@ import type { GlossaryTerm } from './glossary-term.ts';
 /** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
 const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
- * A selector for elements that get no glossary tooltips. They either hold the user's own data, or are menus that a
- * tooltip would cover.
+ * A selector for elements whose text is not searched for glossary terms, such as elements with the user's own data, and
+ * menus that a tooltip would cover.
  */
 const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
@@ -62,7 +62,10 @@ export const termExplainer: TooltipTermExplainer = {
   },
 };
 
-/** Returns the terms in an open dialog, or else those on the screen, in alphabetical order. */
+/**
+ * Returns the glossary terms on the screen in alphabetical order. If a dialog with a form is open, only that form is
+ * searched.
+ */
 export function termsOnScreen(): readonly GlossaryTerm[] {
   const regions = document.querySelectorAll('[role="dialog"] form');
   const searched = regions.length > 0 ? regions : document.querySelectorAll('main, header, footer');

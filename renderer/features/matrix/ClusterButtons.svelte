@@ -1,4 +1,7 @@
-<!-- The Network and Create topic buttons, at the end of the toolbar of either view of the Cluster screen. -->
+<!--
+  The Network and Create topic buttons in the Cluster screen's toolbar. The Network button is shown only for local
+  clusters.
+-->
 <script lang="ts">
   import Network from '@lucide/svelte/icons/network';
   import Plus from '@lucide/svelte/icons/plus';
@@ -31,8 +34,8 @@
     flex: 1;
   }
   /*
-   * The table view's toolbar has little room to spare. When it is narrow, hide these buttons' labels, so that it does
-   * not wrap when its partition counts get longer.
+   * In a narrow table view, hide these buttons' labels. Otherwise the toolbar could wrap when the partition counts in
+   * it get longer.
    */
   @container (max-width: 900px) {
     .word {

@@ -1,4 +1,7 @@
-<!-- The main region of the Cluster screen: the stage or the partition table. -->
+<!--
+  The main region of the Cluster screen. It shows either the animated cluster diagram (the stage) or the partition
+  table.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';

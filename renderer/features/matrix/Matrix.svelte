@@ -1,4 +1,7 @@
-<!-- The matrix of partitions by broker. Rows are virtualized, and the arrow keys move the active cell. -->
+<!--
+  The partition table, with a row for each partition and a column for each broker. Rows are virtualized, and the arrow
+  keys move the active cell.
+-->
 <script lang="ts">
   import ArrowUpRight from '@lucide/svelte/icons/arrow-up-right';
   import { untrack } from 'svelte';
@@ -35,9 +38,9 @@
   const shape = $derived(matrixStructureKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
-    // Avoid rebuilding up to 10,000 rows on every cluster update. `shape` changes only with the topics, their partition
-    // counts and their replication factors. The rows depend on the rest of the model only while a health filter is
-    // active.
+    // Avoid rebuilding thousands of rows on every cluster update. Unless a health filter is active, the rows depend on
+    // the cluster model only through `shape`, which changes with the topics, their partition counts and their
+    // replication factors.
     void shape;
     const source = filtered ? model.current : untrack(() => model.current);
     return buildReplicaMatrixRows(source.topics, source.partitions, {

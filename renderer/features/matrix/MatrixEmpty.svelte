@@ -1,4 +1,4 @@
-<!-- The empty state of the matrix and the stage, which explains why there are no partitions and what to do. -->
+<!-- The empty state of the partition table and the cluster diagram. It explains why no partitions are shown. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
@@ -14,8 +14,8 @@
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /**
-   * Whether hidden internal topics were left out of the search. The "Under-replicated" and "No leader" filters always
-   * include internal topics.
+   * Whether internal topics exist but were left out of the search. The "Under-replicated" and "No leader" filters
+   * always include them.
    */
   const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(

@@ -1,6 +1,4 @@
-<!--
-  The matrix's toolbar: text and health filters, the internal topics switch, and the Network and Create topic buttons.
--->
+<!-- The partition table's toolbar, with its filters, the view switch, and the Network and Create topic buttons. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import {

@@ -1,4 +1,4 @@
-<!-- One partition of the matrix: its replicas by broker, epoch, ISR, high watermark and rate. -->
+<!-- One row of the partition table: a partition's leader epoch, replicas, ISR, high watermark and message rate. -->
 <script lang="ts">
   import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
   import {

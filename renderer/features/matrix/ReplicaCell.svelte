@@ -1,5 +1,6 @@
 <!--
-  One replica in the matrix: its status as shape, color and text, its log end offset, and its lag behind the leader.
+  One replica's cell in the partition table. It shows the replica's status, its log end offset and its lag behind the
+  leader.
 -->
 <script lang="ts">
   import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
@@ -51,8 +52,8 @@
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
   );
   /**
-   * Whether the replica's log is longer than the leader's. This can happen if the replica has diverged and has not
-   * truncated its log yet.
+   * Whether the replica reports a longer log than the leader does. This can happen if the replica has diverged and has
+   * not truncated its log yet.
    */
   const isAhead = $derived(!isExternal && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
@@ -101,10 +102,7 @@
 <style>
   .cell {
     display: grid;
-    /*
-     * When the cell is narrow, the status label shrinks and the offset stays whole, because the icon also shows the
-     * status.
-     */
+    /* In a narrow cell, the status label shrinks so that the offset is not cut off. The icon still shows the status. */
     grid-template-columns: 12px minmax(0, 1fr) auto 34px;
     align-items: center;
     gap: 3px;

@@ -1,5 +1,6 @@
 <!--
-  A topic's header row in the matrix, which collapses its partitions, summarizes their health and has an action menu.
+  A topic's header row in the partition table. It summarizes the health of the topic's partitions, and collapses or
+  expands them when clicked.
 -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';

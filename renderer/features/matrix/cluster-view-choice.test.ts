@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { testTopic } from '../../state/fixtures.test-data.ts';
 import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
-test('requestedView returns the table view for a URL with a table parameter, unless the URL has view=stage', () => {
+test('requestedView selects the table for a URL with a filter, show or network parameter, unless the URL has view=stage', () => {
   expect(requestedView({})).toBeNull();
   for (const query of [{ filter: 'orders' }, { show: 'offline' }, { network: 'shown' }]) {
     expect(requestedView(query)).toBe('table');
@@ -10,7 +10,7 @@ test('requestedView returns the table view for a URL with a table parameter, unl
   }
 });
 
-test('a small cluster opens in the stage view, regardless of its number of internal partitions', () => {
+test('a small cluster opens in the diagram view, regardless of the number of internal partitions', () => {
   expect(
     defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 6), testTopic('__offsets', 500, true)] }),
   ).toBe('stage');

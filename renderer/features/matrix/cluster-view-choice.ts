@@ -1,12 +1,12 @@
-// Decides whether the Cluster screen shows the stage or the partition table.
+// Decides whether the Cluster screen shows the animated cluster diagram (the stage) or the partition table.
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { ClusterViewName } from '../../state/preferences.svelte.ts';
 import type { Query } from '../../state/route.ts';
 
 /**
- * The largest cluster that opens in the stage (diagram) view by default. The table gives a better overview of a larger
- * cluster.
+ * A cluster within both of these limits opens in the diagram view by default. Partitions of internal topics do not
+ * count. The table gives a better overview of a larger cluster.
  */
 const stageBrokersMax = 12;
 const stagePartitionsMax = 200;

@@ -1,4 +1,4 @@
-// Builds the menu of a link on the stage.
+// Builds the menu for adding and healing faults on a network link in the cluster diagram.
 
 import Hourglass from '@lucide/svelte/icons/hourglass';
 import Link from '@lucide/svelte/icons/link';
@@ -20,7 +20,7 @@ export function buildLinkMenu(
   const own = faults.filter(
     ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
   );
-  // A network fault applies to all clients of a broker, even if the user picked the link of a single client.
+  // A fault on a client link applies to all clients of the broker, even if the user picked the link of a single client.
   const scope = peer === 'clients' ? `all clients of broker ${brokerId}` : 'both ways';
   return [
     {

@@ -1,6 +1,9 @@
 import type { CompressionType } from '../compression-type.ts';
 
-/** Thrown for zstd on Node versions without built-in support. Retry after `await prepareCompression(error.codec)`. */
+/**
+ * Thrown if zstd is used before its WebAssembly build has loaded, which only Node versions without built-in zstd need.
+ * Retry after `await prepareCompression(error.codec)`.
+ */
 export class CodecNotLoaded extends Error {
   override readonly name = 'CodecNotLoaded';
   readonly codec: CompressionType;

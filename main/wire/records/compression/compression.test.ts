@@ -116,7 +116,7 @@ test('zstd reads multiple frames and ignores skippable ones', () => {
   expect(decompress('zstd', stream).toString()).toBe('one two');
 });
 
-test('gzip reads several members', () => {
+test('gzip decompresses several concatenated streams', () => {
   expect(decompress('gzip', Buffer.concat([gzipSync('one '), gzipSync('two')])).toString()).toBe('one two');
 });
 
@@ -138,8 +138,8 @@ test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);
     expect(native.uncompressSync(portable.compressSync(plain)).equals(plain)).toBe(true);
   }
-  // The decoder must accept a length prefix that is larger than the real output, because an LZ4 frame gives only an
-  // upper bound for the size of its blocks.
+  // An LZ4 frame gives only an upper bound for a block's uncompressed size. The decoder must therefore accept a length
+  // prefix that is larger than the real output.
   const packed = native.compressSync(text);
   packed.writeUInt32LE(text.length + 100_000);
   expect(portable.uncompressSync(packed).equals(text)).toBe(true);

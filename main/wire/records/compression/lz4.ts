@@ -7,7 +7,7 @@ import { xxhash32 } from './xxhash32.ts';
 
 const frameMagic = 0x184d2204;
 const uncompressedBlockBit = 0x8000_0000;
-/** The frame settings of Kafka's producer: 64 KB independent blocks without checksums. */
+/** The frame settings of Kafka's producer: independent 64 KB blocks, without block or content checksums. */
 const writtenFlags = 0x60;
 const writtenBlockSize = 0x40;
 const writtenBlockBytes = 64 * 1024;

@@ -1,5 +1,5 @@
-// Snappy in the framing of xerial's Java library, as Kafka uses it: a 16-byte header followed by blocks of up to 32 KB,
-// each prefixed with its compressed length. Input without that header is a single raw block.
+// Snappy in the framing of xerial's Java library, as Kafka uses it. A 16-byte header is followed by blocks, each
+// prefixed with its compressed length. Input without that header is read as a single raw block.
 
 import snappy from 'snappyjs';
 import { decodeSnappyBlock, readSnappyBlockHeader } from '../../../core/snappy-block.ts';

@@ -75,8 +75,8 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   try {
     return codec().decompress(frame, outputBytesMax);
   } catch (error) {
-    // The codec's error does not distinguish a corrupt frame from an output buffer that is too small. If the buffer was
-    // smaller than the frame could need (`isTight`), report that the output is too large.
+    // A failure can mean either a corrupt frame or too small an output buffer. `isTight` is true if the caller's limit
+    // is below the frame's maximum possible size. In that case, assume that the limit caused the failure.
     if (isTight) throw new OutputTooLarge(outputBytesMax);
     throw error;
   }
