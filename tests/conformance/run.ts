@@ -1,5 +1,5 @@
-// `npm run conformance -- DIR` checks the engine against the test vectors in DIR, which is laid out like
-// tests/conformance/vectors. It prints the failures, and ends with the line `N passed, N failed`.
+// `npm run conformance -- DIR` runs the suites in suites.ts on the test vectors in DIR, which is laid out like
+// tests/conformance/vectors. It prints the first 200 failures, and ends with the line `N passed, N failed`.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

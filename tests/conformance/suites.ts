@@ -1,4 +1,4 @@
-// All conformance suites, in the order in which they run. Add the suite for a new vector folder here.
+// The suites that `npm run conformance` runs, in order. Add the suite for a new vector folder here.
 
 import { createDataDirectorySuite } from './log/datadir-suite.ts';
 import { logSuites } from './log/suite.ts';

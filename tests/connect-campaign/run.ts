@@ -1,7 +1,8 @@
 // `npm run connect-campaign` uses Highwater's UI to manage two real Kafka Connect workers, which run against a
 // Highwater cluster. It needs `npm run build`, Chromium, a JDK and Maven.
 //
-// `--cache DIR` keeps the jars. `--screenshots DIR` saves each screen in both themes and two window sizes.
+// `--cache DIR` sets where the jars are kept. `--screenshots DIR` saves screenshots in both themes and two window
+// sizes.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

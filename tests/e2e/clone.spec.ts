@@ -14,7 +14,7 @@ const test = base.extend<{ source: TestCluster }>({
   },
 });
 
-test('clones a cluster with masked fields, resumes the clone after a stop, and compares it with its source @extended', async ({
+test('clones a cluster with masked fields, resumes the stopped clone, and compares the copy with the source @extended', async ({
   page,
   source,
 }) => {

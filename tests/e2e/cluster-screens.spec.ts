@@ -203,7 +203,7 @@ test('the broker page validates and saves a config change, and shows the brokerâ
   await expect(app.getByRole('log')).toContainText('phase running');
 });
 
-test('killing the controller shows the election on the Quorum and Events screens', async ({ app }) => {
+test('the Quorum and Events screens show the elections that follow killing the active controller', async ({ app }) => {
   await go(app, 'Quorum');
   const nodes = app.getByRole('table');
   const leading = nodes.getByRole('row').filter({ hasText: 'leader' });
@@ -251,7 +251,7 @@ test('killing the controller shows the election on the Quorum and Events screens
   await expect(app.getByRole('contentinfo')).toContainText('3 of 3 brokers up');
 });
 
-test('the Producers screen benchmarks a preset, and the Settings screen shows client code for the cluster', async ({
+test('the Producers screen benchmarks a producer config preset, and the Settings screen shows client code for the cluster', async ({
   app,
   cluster,
 }) => {

@@ -27,7 +27,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('a production connection asks before deleting a topic, and a read-only connection refuses to', async ({
+test('deleting a topic needs confirmation on a production connection, and is refused on a read-only connection', async ({
   url,
   theirs,
   page,
@@ -65,7 +65,7 @@ test('a production connection asks before deleting a topic, and a read-only conn
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).not.toContainText('_schemas');
   await expectAccessibleInBothThemes(page);
 
-  // Destructive actions require typing the cluster's name.
+  // On a production connection, deleting a topic requires typing the cluster's name.
   await page.goto(`${url}#/@shop/topics/invoices`);
   await page.getByRole('button', { name: 'Actions for topic invoices' }).click();
   await page.getByRole('menuitem', { name: 'Delete topic…' }).click();
@@ -103,8 +103,8 @@ test('a production connection asks before deleting a topic, and a read-only conn
   await page.getByRole('dialog').getByRole('button', { name: 'Delete topic' }).click();
   await expect(page.getByText('this connection is read-only: nothing was changed')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  // A read-only connection also refuses to generate messages. Before that, the dialog names the cluster that would
-  // receive them.
+  // The Generate dialog names the target cluster. Starting the generator is refused, because the connection is
+  // read-only.
   await page.goto(`${url}#/@shop/messages/invoices`);
   await page.getByRole('button', { name: 'Generate' }).click();
   const generate = page.getByRole('dialog', { name: 'Generate messages into invoices' });

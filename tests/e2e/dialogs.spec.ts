@@ -57,7 +57,7 @@ test('shows the error of a request that is rejected after its dialog was closed'
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Seven is too many.');
 });
 
-test('submitting the Create dialog again after a failed start reuses the cluster that was already created', async ({
+test('resubmitting the “Create a cluster” dialog after a failed start does not create a second cluster', async ({
   page,
   open,
   server,
@@ -112,7 +112,7 @@ test('the Add partitions dialog keeps the typed count when the topic is updated'
   await expect(count).toHaveValue('12');
 });
 
-test('the partition page shows which records an unclean election may lose, before it requests the election', async ({
+test('the unclean election dialog shows which records may be lost before any election is requested', async ({
   page,
   open,
   server,
@@ -153,7 +153,7 @@ test('the command palette finds any of hundreds of topics by name @extended', as
   }
 });
 
-test('text typed in the command palette that matches no command starts a message search, and does not kill a broker', async ({
+test('the command palette turns unmatched text into a message search instead of running a command', async ({
   page,
   open,
 }) => {
@@ -290,7 +290,7 @@ test('a replica’s “leader” label is not clipped next to a six-digit offset
   expect(isWhole).toBe(true);
 });
 
-test('a notice stays open while it has keyboard focus @extended', async ({ page, open }) => {
+test('a pop-up notice with keyboard focus does not time out @extended', async ({ page, open }) => {
   await page.clock.install();
   await open('#/cluster');
   await page.getByRole('button', { name: 'Actions for broker 2' }).click();

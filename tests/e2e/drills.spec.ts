@@ -22,7 +22,7 @@ async function run(page: Page, title: string, answers: readonly string[] = []): 
   await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible();
 }
 
-test('runs, replays, compares and stops drills, and downloads a report', async ({ app, page }) => {
+test('runs, replays, compares and stops failure drills, and downloads a report', async ({ app, page }) => {
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
@@ -100,7 +100,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
   expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
 
-  // Second drill: the verdict's record counts match what kafkajs reads.
+  // Second drill: the record counts in the drill's result match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'acks=1 and acks=all, side by side');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
@@ -130,7 +130,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer quick \(acks=1\) lost \d+/);
   await reader.close();
 
-  // Third drill: stopping the drill manually heals its faults, and the run is still saved.
+  // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'min.insync.replicas=3, and a follower dies');
   await expect(steps).toContainText('Kill a follower of payments-0');

@@ -109,7 +109,7 @@ test('a second app instance passes its deep link or drill file to the first inst
   expect(hash()).toContain('#/drills');
 });
 
-test('a file dropped on the window opens as a drill, and the window does not navigate to it', async () => {
+test('a YAML file dropped on the window opens in the drill editor instead of replacing the page', async () => {
   const drop = (url: string) =>
     app.evaluate(({ BrowserWindow }, address) => {
       const event = { url: address, isMainFrame: true, refused: false, preventDefault: () => (event.refused = true) };
@@ -142,7 +142,7 @@ test('opening a highwater.yaml file with the app offers to create a cluster from
   await expect(dialog).toBeHidden();
 });
 
-test('shows a notification when a broker dies while the window is unfocused, and clicking it opens the Events screen', async () => {
+test('a broker’s death triggers a notification in an unfocused app, and a click on the notification opens the Events screen', async () => {
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);
     BrowserWindow.getAllWindows()[0]?.blur();

@@ -1,5 +1,6 @@
-// Starts the packaged app on real Electron, with its fuses set and the sandbox on. Set HIGHWATER_INSTALLED_APP to the
-// executable of an installed app. Otherwise this spec packages the app for Linux first.
+// Starts the packaged app on real Electron, with the sandbox on and the release's Electron fuses (build-time security
+// switches). To test an installed app, set HIGHWATER_INSTALLED_APP to its executable. Otherwise this spec packages the
+// app for Linux first.
 
 import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';

@@ -21,8 +21,8 @@ test.afterEach(async () => {
 test.afterAll(() => temporary.remove());
 
 /**
- * Starts the packaged app without a terminal, as a desktop launcher would. `profile` is the content of the user's
- * `.profile`.
+ * Starts the built app on the Electron mock, as if it were installed and started from a desktop launcher. `profile` is
+ * the content of the user's `.profile`.
  */
 async function startFromLauncher(name: string, profile: string) {
   const home = join(temporary.path, name);

@@ -1,5 +1,6 @@
-// Tests the package that electron-builder creates. It checks the package's files and Electron fuses, and that the app
-// starts from the package alone. It runs on a mock of Electron, and does not cover signing or installers.
+// Tests the package that electron-builder creates. It checks the package's files and Electron fuses (build-time
+// security switches), and that the app starts from the package alone. It runs on a mock of Electron, and does not cover
+// signing or installers.
 
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -65,7 +66,7 @@ test('the packaged app contains only the required files, and starts a cluster @e
       await expect(new ClusterPage(page).header()).toContainText('Ready');
       const drills = (await requestThroughBridge(page, 'drill.list')) as unknown[];
       expect(drills.length).toBeGreaterThan(0);
-      // The packaged app must register the highwater:// URL scheme. Only packaged apps do, so that a development build
+      // The packaged app must register the highwater:// URL scheme. Development builds do not register it, so that they
       // cannot take the scheme away from an installed app.
       const clients = await app.evaluate(
         ({ app: electronApp }) => (electronApp as unknown as { protocolClients: string[] }).protocolClients,

@@ -39,7 +39,7 @@ function expectCleanShutdown(data: string, pid: number): void {
   expect(isAlive(pid)).toBe(false);
 }
 
-test('on macOS, launching with a drill file opens the editor, and launching with another file opens a window and an error box', async () => {
+test('on macOS, a drill file passed at launch opens in the editor, and an unsupported file causes an error box', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
   const { page } = await start('finder', [`--data=${join(temporary.path, 'a')}`, `--open-file=${drill}`]);
@@ -111,7 +111,7 @@ async function startInstalled(
   return app;
 }
 
-test('an installed app downloads a new version, notifies the user, and installs it on quitting', async () => {
+test('an installed app downloads an update, notifies the user, and installs the update on exit', async () => {
   const appImage = join(temporary.path, 'Highwater.AppImage');
   const ran = join(temporary.path, 'ran');
   writeFileSync(appImage, 'the old version');
@@ -158,7 +158,7 @@ test('reports the outcome of a manual update check that starts while an automati
   }
 });
 
-test('an ad-hoc signed macOS app offers a link to a new version instead of downloading it', async () => {
+test('a macOS app with an ad-hoc signature links to the download page instead of updating itself', async () => {
   const home = join(temporary.path, 'ad-hoc-home');
   mkdirSync(home);
   const codesign = `#!/bin/sh\nprintf 'Identifier=io.highwater.app\\nSignature=adhoc\\nTeamIdentifier=not set\\n' >&2\n`;

@@ -1,5 +1,5 @@
-// Tests the desktop app's windows. Each workspace (a local cluster or an external connection) has its own window. Deep
-// links and the menu must select the right window, and window bounds must be restored.
+// Tests the desktop app with several windows, each showing a different cluster. Deep links and the menu must select the
+// right window, and window bounds must be restored.
 //
 // The tests run on a mock of Electron, and on real Electron if it is installed (docs/TESTING.md).
 
@@ -80,7 +80,8 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
   // The Go menu navigates in the focused window.
   await menuClick('go-events');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/events']);
-  // Closing a window affects neither the app nor the other window. The closed window reopens with the same bounds.
+  // Closing one window leaves the app and the other window running. When that cluster is opened again, its window has
+  // the same bounds as before.
   const bounds = { x: 90, y: 95, width: 1100, height: 760 };
   await app.evaluate(({ BrowserWindow }, [id, to]) => BrowserWindow.fromId(id)?.setBounds(to) ?? null, [
     await newest(),

@@ -77,7 +77,7 @@ test('the window shows the live cluster, and kills and restarts a broker over IP
   expect(refused).toMatchObject({ code: 'UNKNOWN_BROKER', message: 'there is no broker 77' });
 });
 
-test('the page is sandboxed: it cannot use Node.js or reach other origins, and its API is only request and subscribe', async () => {
+test('the page has no access to Node.js or other origins, and the preload API exposes only request and subscribe', async () => {
   const [window] = await app.evaluate(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows().map(({ webContents }) => ({
       url: webContents.getURL(),
@@ -135,8 +135,8 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // Reload, because on real Electron Playwright waits for the blocked navigation until another one starts. Retry,
-  // because on the Electron mock the blocked navigation's abort can cancel the reload.
+  // Reload the page, because on real Electron, Playwright keeps waiting for the blocked navigation until another one
+  // starts. The reload is retried because, on the Electron mock, aborting the blocked navigation can cancel it.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).matrix()).toBeVisible();
 

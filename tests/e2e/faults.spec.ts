@@ -1,12 +1,12 @@
-// Tests faults on the Cluster screen: adding them, listing the active ones, and healing them individually or all at
-// once.
+// Tests fault injection on the Cluster screen: adding faults, listing the active ones, and removing ("healing") them
+// individually or all at once.
 
 import { expect, test } from '@playwright/test';
 import { startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-test('lists a network fault added from a broker’s menu until it is healed, and records the healing as an event', async ({
+test('a fault injected from a broker’s menu is listed until removed, and the removal is logged as an event', async ({
   page,
 }) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
@@ -38,7 +38,7 @@ test('lists a network fault added from a broker’s menu until it is healed, and
   await server.close();
 });
 
-test('the Network panel previews the effect of a fault preset, and heals a single link by keyboard', async ({
+test('the Network panel previews the effect of a fault preset, and restores a single link by keyboard', async ({
   page,
 }) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
@@ -60,7 +60,7 @@ test('the Network panel previews the effect of a fault preset, and heals a singl
   await network.getByRole('button', { name: 'Apply' }).click();
   await expect(faults.getByRole('listitem')).toHaveText(['broker 1 ↔ broker 2 cut', 'broker 1 ↔ broker 3 cut']);
 
-  // Heal only the direction from broker 1 to broker 2.
+  // Restore only the direction from broker 1 to broker 2.
   await network.getByRole('switch', { name: 'Both ways' }).click();
   await grid.focus();
   await page.keyboard.press('Home');

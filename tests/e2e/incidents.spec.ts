@@ -17,7 +17,7 @@ function seedOf(name: string): number {
   for (let seed = 0; ; seed++) if (chooseIncident(plans, 'first', seed).name === name) return seed;
 }
 
-test('a user can notice, diagnose and fix an incident, and the report explains its cause', async ({
+test('a user can notice, diagnose and fix a simulated incident, and the report explains the cause', async ({
   cluster,
   page,
 }) => {
@@ -31,8 +31,8 @@ test('a user can notice, diagnose and fix an incident, and the report explains i
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
-  // During an incident, other screens show an on-call bar. They show the effects of the fault, but not the drill that
-  // injected it.
+  // During an incident, the other screens show an on-call bar. The Events screen shows the effects of the fault, but
+  // not the drill that injected it.
   await navigateToHash(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();

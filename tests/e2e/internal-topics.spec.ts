@@ -9,7 +9,9 @@ import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
-test('the _schemas topic is never selected by default, and writing to it requires confirmation', async ({ page }) => {
+test('the _schemas topic is not selected by default, and writes to the topic require confirmation', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });

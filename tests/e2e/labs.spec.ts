@@ -1,5 +1,5 @@
 // Tests the labs (interactive experiments in the UI) on real brokers:
-// - Key skew: the lag grows, the fix drains it, and the lab deletes its topic and group afterwards.
+// - Key skew: the lag grows, and drains once the hot keys are split. The lab deletes its topic and group afterwards.
 // - Delivery semantics: the lab's counts match what kafkajs reads.
 // - Rebalances: each protocol moves the expected number of partitions.
 // - Compaction and retention: kafkajs reads the expected remaining records.
@@ -10,7 +10,7 @@ import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
-test('the key skew lab predicts a skew, reproduces it on the cluster and fixes it during the run', async ({
+test('the key skew lab predicts and reproduces a hot partition, and splitting the hot keys drains the lag', async ({
   cluster,
   page,
 }) => {
@@ -37,8 +37,8 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   expect(sent[0]?.partition).toBe(partition);
   await producer.disconnect();
 
-  // Try another fix: keep the plain keys and double the partition count. The preview must warn that keys move to other
-  // partitions.
+  // Try another remedy for the skew: keep the plain keys and double the partition count. The preview must warn that
+  // keys move to other partitions.
   await fixedSetup.getByLabel('Key of a record').selectOption('plain key');
   await fixedSetup.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
   await expect(fixedSetup).toContainText('keys move');
@@ -115,7 +115,7 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   await expectAccessible(page, 'rebalances');
 });
 
-test('the compaction lab keeps the latest update of each key @extended', async ({ cluster, page }) => {
+test('the compaction lab removes old updates without losing a key @extended', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log`);
   const write = page.getByRole('button', { name: 'Write 1,000 updates' });
   for (let count = 0; count < 3; count++) {
@@ -133,7 +133,7 @@ test('the compaction lab keeps the latest update of each key @extended', async (
   expect(left.at(-1)?.value).toContain('"update":');
 });
 
-test('the retention lab deletes its oldest segments and leaves other topics alone', async ({ cluster, page }) => {
+test('the retention lab deletes old segments of the lab topic only', async ({ cluster, page }) => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'fixtures', 1);
   const producer = await connectDurableProducer(kafka);

@@ -109,7 +109,7 @@ test('saved and recent queries are listed only for their own topic, and deleting
   await expect(page.getByRole('menuitem')).toHaveText([/Save this query/]);
 });
 
-test('a JSON value gets syntax and search highlighting, and HTML inside it is shown as plain text', async ({
+test('a JSON value gets syntax and search highlighting, and embedded HTML is shown as plain text', async ({
   page,
   server,
 }) => {

@@ -62,7 +62,7 @@ test('an import warns when record timestamps are older than the topic’s retent
 const importFile = (name: string): string =>
   fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 
-test('an ambiguous file can be imported only after the user has answered the questions about its format @extended', async ({
+test('a file with an ambiguous format cannot be imported until the user resolves the ambiguity @extended', async ({
   page,
   server,
 }) => {
@@ -138,7 +138,7 @@ test('exports all matching messages and shows the searched offset range', async 
   expect(lines.slice(1).every((line) => line.startsWith('1,') && line.includes('customer-1'))).toBe(true);
 });
 
-test('validates a pasted schema and decodes values with it @extended', async ({ page, server }) => {
+test('validates a pasted schema and uses the schema to decode values @extended', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   await page.getByLabel('Read values as').selectOption('Schemas…');
   const dialog = page.getByRole('dialog', { name: 'Manage saved schemas' });
@@ -173,7 +173,7 @@ test('validates a pasted schema and decodes values with it @extended', async ({ 
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');
 });
 
-test('a filter expression from a link is applied only after the user confirms it', async ({ page, server }) => {
+test('a filter expression from a link is applied only after confirmation', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?where=${encodeURIComponent('partition == 0')}`);
   const notice = page.getByText('This link has a filter expression:');
   await expect(notice).toContainText('partition == 0');

@@ -1,5 +1,6 @@
-// Tests that `highwater app` opens the UI safely on a shared machine. It passes the browser a file that only the user
-// can read, so that no secret appears on the browser's command line. The access token must not stay in the address bar.
+// Tests that `highwater app` opens the UI safely on a shared machine. The app passes the browser a file that only the
+// user can read, so that no secret appears on the browser's command line. The access token must not stay in the address
+// bar.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Tests the probe feature through the UI. A probe runs a user's program under injected faults until it breaks its
-// delivery guarantee. The test replays that failure, and saves it as a drill that reproduces it.
+// Tests probes through the UI. A probe runs a user's program under injected faults, and looks for violations of the
+// program's delivery guarantee. The test replays one violation, and saves it as a drill that reproduces it.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ import { test } from '../support/ui-cluster.ts';
 
 const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
 
-test('probing a faulty program finds a failure, which can be replayed and saved as a drill @extended', async ({
+test('injecting faults into a buggy program finds a delivery violation, which can be replayed and saved as a drill @extended', async ({
   cluster,
   page,
 }, info) => {

@@ -20,7 +20,7 @@ const test = base.extend<object, { app: TestCluster }>({
 
 test.setTimeout(120_000);
 
-test('the UI shows a new leader and a smaller ISR after the leader is killed, and the full ISR after its restart', async ({
+test('killing a leader shows a new leader and a smaller ISR, and restarting the broker restores the ISR', async ({
   app,
   page,
 }) => {

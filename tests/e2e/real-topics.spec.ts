@@ -19,7 +19,7 @@ const test = base.extend<object, { cluster: TestCluster }>({
 
 test.setTimeout(150_000);
 
-test('a reassignment made in the UI is visible to clients, and its throttle is removed afterwards', async ({
+test('kafkajs sees a reassignment made in the UI, and the throttle is removed afterwards', async ({
   cluster,
   page,
 }) => {

@@ -8,7 +8,7 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const rehearsalMs = 240_000;
 
-test('rehearsing a single-replica risk shows an outage without the fix and none with it, and can be cancelled @extended', async ({
+test('a rehearsal on a cloned cluster shows a single-replica outage, shows none with the suggested fix, and can be cancelled @extended', async ({
   page,
 }) => {
   test.setTimeout(3 * rehearsalMs);

@@ -98,7 +98,7 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
-test('freezing the active controller shows the new controller, whose event links to the election @extended', async ({
+test('freezing the active controller shows a new controller, and the controller change event links to the election @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -211,11 +211,7 @@ test('collapsed routine events can be expanded, and a tooltip shows truncated te
   await expect(page.locator('[role=tooltip]')).toHaveText(bootstrap);
 });
 
-test('an open tooltip updates when the offsets that it shows change @extended', async ({
-  start,
-  clusterPage,
-  page,
-}) => {
+test('an open tooltip updates as the offsets change @extended', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.leader(clusterPage.partition('orders', 0)).hover();
   const tooltip = page.locator('[role=tooltip]');
@@ -257,7 +253,7 @@ test('the screen’s actions stay reachable in a narrow window @extended', async
   await expect(clusterPage.dialog()).toBeVisible();
 });
 
-test('pausing the UI holds back cluster updates, and resuming applies them', async ({ start, clusterPage }) => {
+test('pausing the UI holds back cluster updates until the user resumes', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   await clusterPage.page.keyboard.press('Space');
@@ -282,7 +278,7 @@ test('the page reports a lost connection to the engine and reconnects', async ({
   await expect(clusterPage.page.getByRole('alert')).toBeHidden();
 });
 
-test('the page loads a new cluster snapshot after it misses an update', async ({ start, clusterPage }) => {
+test('the page reloads the full cluster state after a missed update', async ({ start, clusterPage }) => {
   const server = await start('empty');
   await clusterPage.open(server.url);
   await expect(clusterPage.matrix()).toContainText('No topics yet');
@@ -353,7 +349,7 @@ for (const [scenario, words] of [
   ['failed', 'port 19093 is taken'],
   ['silent', 'Loading the cluster'],
 ] as const) {
-  test(`the Cluster screen explains the ${scenario} state and has no axe violations`, async ({
+  test(`the Cluster screen explains the “${scenario}” state and has no axe violations`, async ({
     start,
     clusterPage,
     page,
@@ -364,7 +360,7 @@ for (const [scenario, words] of [
   });
 }
 
-test('a small cluster opens as a diagram, in which the keyboard can cut a network link and kill a broker', async ({
+test('a small cluster opens as a diagram, where a link can be cut and a broker killed by keyboard', async ({
   start,
   clusterPage,
 }) => {

@@ -138,7 +138,7 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
 
-test('holding back a Produce request explains the effect on the producer, and the request can be released or dropped @extended', async ({
+test('the Requests screen can hold a Produce request, explain the effect on the producer, and release or drop the request @extended', async ({
   cluster,
   page,
   sender,
@@ -195,8 +195,8 @@ test('the Requests screen compares how two clients react to the same fault @exte
   await comparison.getByRole('combobox', { name: 'since' }).selectOption({ index: 0 });
   for (const name of ['parcel-service', 'invoice-service']) {
     const steps = comparison.getByRole('list', { name: new RegExp(`^Steps of ${name}`) }).getByRole('listitem');
-    // The killed broker cannot record the failed requests. The list shows the client's metadata refresh, and ends with
-    // a successful Produce to the new leader.
+    // The failed requests are not listed, because the killed broker cannot record them. The list shows the client's
+    // metadata refresh, and ends with a successful Produce to the new leader.
     await expect(steps.filter({ hasText: 'Metadata' }).first()).toBeVisible();
     await expect(steps.last()).toContainText(/Produce to broker \d.*ok/);
   }

@@ -10,7 +10,7 @@ import { registerSchema } from '../support/schema-registry.ts';
 const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
 const record = (name: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'id', type: 'string' }] });
 
-test('produces with schemas that reference others, and asks for confirmation when the topic’s schema is unusable @extended', async ({
+test('produces with schema references, and asks for confirmation when the topic’s schema is unusable @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
@@ -79,7 +79,7 @@ test('produces with schemas that reference others, and asks for confirmation whe
   }
 });
 
-test('the Import and “Send to” dialogs ask for confirmation before writing records without the topic’s schema', async ({
+test('the Import and “Send to” dialogs ask for confirmation before writing records that are not encoded with the topic’s schema', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

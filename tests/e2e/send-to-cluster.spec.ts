@@ -14,7 +14,7 @@ const schemaWith = (...names: string[]) => ({
   references: [],
 });
 
-test('sends a masked record to a cluster with conflicting schema ids, and asks before importing one unchanged @extended', async ({
+test('with conflicting schema ids, sending a record registers the schema on the target, and importing needs confirmation @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

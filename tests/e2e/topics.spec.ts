@@ -22,7 +22,7 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
   },
 });
 
-test('screens can be opened by URL, keyboard shortcut, browser history, command palette and navigation rail', async ({
+test('screens can be opened by URL, keyboard shortcut, browser history, command palette and sidebar', async ({
   page,
   open,
 }) => {
@@ -67,7 +67,7 @@ test('the topic list sorts, opens a topic by keyboard, and marks under-replicate
   ).toBeVisible();
 });
 
-test('the config editor validates a value while typing, saves it as a topic override, and reverts it', async ({
+test('the config editor validates a value while typing, saves a topic override, and reverts the override', async ({
   page,
   open,
 }) => {
@@ -102,7 +102,7 @@ test('returning to a screen shows its previous data even while disconnected', as
   await expect(config).toBeVisible();
 });
 
-test('the batch list drops columns instead of overflowing when a batch’s details are open @extended', async ({
+test('the batch list hides columns instead of overflowing when a batch’s details are open @extended', async ({
   page,
   open,
 }) => {
@@ -196,7 +196,10 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await expect(topics.getByRole('row', { name: /^orders/ })).toHaveCount(0);
 });
 
-test('cluster updates do not repeat the expensive request for the compaction forecast', async ({ page, open }) => {
+test('the Forecast tab does not repeat its expensive compaction request when cluster updates arrive', async ({
+  page,
+  open,
+}) => {
   let asked = 0;
   let deltas = 0;
   page.on('websocket', (socket) => {
@@ -210,7 +213,10 @@ test('cluster updates do not repeat the expensive request for the compaction for
   expect(asked).toBe(1);
 });
 
-test('the partition forecast shows the effects of retention and compaction @extended', async ({ page, open }) => {
+test('a partition’s Forecast tab predicts what retention and compaction will remove @extended', async ({
+  page,
+  open,
+}) => {
   await open('#/topics/orders/0?tab=forecast');
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
@@ -280,7 +286,7 @@ test('the live message list grows, can be paused, and shows a message produced i
   await expect(grid.getByRole('row', { name: /greeting/ })).toBeVisible();
 });
 
-test('a message produced in the UI is listed at once, and the Refresh button counts other new messages @extended', async ({
+test('a message produced in the UI is listed at once, and the Refresh button shows how many other messages are new @extended', async ({
   page,
   open,
   server,
@@ -305,7 +311,7 @@ test('a message produced in the UI is listed at once, and the Refresh button cou
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('focus moves to the list on Enter in the search box, and on ArrowDown when nothing is focused @extended', async ({
+test('the list takes focus when Enter is pressed in the search box, or ArrowDown with nothing focused @extended', async ({
   page,
   open,
 }) => {

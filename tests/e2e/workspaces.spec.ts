@@ -101,7 +101,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   await expect(clusters.row('Orders dev copy')).toHaveCount(0);
 });
 
-test('imports and exports a cluster’s settings, and starts the stopped cluster from its Topics screen', async ({
+test('imports and exports a cluster’s settings, and starts a stopped cluster from the Topics screen', async ({
   url,
   page,
 }) => {

@@ -26,7 +26,7 @@ const cases = (['client', 'controller'] as const).flatMap((listener) =>
 );
 
 it.each(cases)(
-  'the authorization check of %s on the %s listener always returns an encodable response',
+  'the authorization check of %s on the %s listener returns encodable responses for random requests',
   async (name, listener, api) => {
     const random = seededRandom(7, `access ${name} ${listener}`);
     const make = (side: 'request' | 'response', version: number): unknown => {

@@ -1,5 +1,5 @@
 // Detects request handlers with quadratic cost. The test repeatedly doubles the length of one list in a request, and
-// measures the broker's CPU time. Doubling the list must cost clearly less than four times as much.
+// measures the broker's CPU time. Each doubling must multiply that time by clearly less than four.
 
 import { apis, ApiKey, latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import { structDefaults } from '../../main/wire/protocol/codec.ts';
@@ -104,7 +104,10 @@ class SingleBroker {
     await this.#world.runFor(2000);
   }
 
-  /** Sends the request and returns the CPU time until its response, in milliseconds. */
+  /**
+   * Sends a request whose list has `count` elements. Returns the CPU time in milliseconds until the broker responds,
+   * closes the connection or times out.
+   */
   async cost({ api, path }: List, count: number): Promise<number> {
     const version = latestStableVersion(api);
     const body = buildRequestWithList(api.request.fields, version, path, count);
@@ -130,7 +133,7 @@ class SingleBroker {
 
 /**
  * Doubles the list's length repeatedly, and throws a FuzzFinding if a doubling multiplies the CPU time by more than
- * `growthMax`. Returns the number of requests sent.
+ * `growthMax`. Times that are too short to compare are ignored. Returns the number of requests sent.
  */
 async function checkListScaling(broker: SingleBroker, list: List): Promise<number> {
   let asked = 0;

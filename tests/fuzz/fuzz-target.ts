@@ -1,5 +1,5 @@
-// A fuzz target checks one property of the code on inputs generated from a seed. It reports a violation by throwing a
-// FuzzFinding. Any other error that it throws counts as a finding too.
+// A fuzz target checks one property of the code on inputs generated from a seed. It reports a violation by throwing,
+// usually a FuzzFinding. Any error that it throws counts as a finding.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 
@@ -15,7 +15,8 @@ export class FuzzFinding extends Error {
 }
 
 /**
- * Whether an error indicates a bug in the code under test. Invalid external input must never cause these error types.
+ * Whether a thrown value indicates a bug in the code under test, such as a TypeError. Invalid external input must never
+ * cause such an error.
  */
 export function isProgrammingError(error: unknown): boolean {
   if (!(error instanceof Error)) return true;

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { fuzzTargets } from './targets.ts';
 
-/** The number of seeds per target. Expensive targets get fewer. */
+/** The number of seeds for targets that do not use `seedsDefault`. Expensive targets get fewer. */
 const seedsOf: Readonly<Record<string, number>> = {
   'decode:messages': 3,
   'decode:every-version': 5,

@@ -1,5 +1,5 @@
-// Fuzzes file import with corrupted files. Each file must either be rejected as unreadable, or yield exactly as many
-// records as the preceding scan counted.
+// Fuzzes file import with corrupted files. An import first scans the file and then reads its records. Either the scan
+// must reject the file as unreadable, or both passes must find the same number of records.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

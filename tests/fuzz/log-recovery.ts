@@ -1,6 +1,6 @@
-// Fuzzes log recovery: it corrupts a file in a broker's log directory and reopens the directory. The logs must either
-// serve the batches that were written, or fail with an error that names the path. They must never serve different bytes
-// with a valid checksum.
+// Fuzzes log recovery: it corrupts a file in a broker's log directory and reopens the directory. Opening may fail with
+// an error that names the path, and a damaged segment may lose batches. A log must never serve a batch that has a valid
+// checksum but was never written.
 
 import { toLeaderEpoch, toOffset, toPartitionId, toTopicId } from '../../main/core/ids.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';
@@ -65,7 +65,9 @@ function row(random: Random, nowMs: number): NewRecord {
 
 type Producer = { sequence: number; isOpen: boolean };
 
-/** Fills a log with batches from plain, idempotent and transactional producers. */
+/**
+ * Fills a log with random batches. Depending on the topic, some come from an idempotent or a transactional producer.
+ */
 function fill(log: PartitionLog, random: Random, nowMs: number, batches: number): void {
   let epoch = 0;
   const producer: Producer = { sequence: 0, isOpen: false };
@@ -205,7 +207,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
-      // After two files were swapped, a log may hold valid batches of another log. Accept them.
+      // After two files were swapped, a log may hold valid batches of another log. That is not a failure.
       if (at === undefined && corruption.how.startsWith('swapped')) return;
       if (at === undefined)
         throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
@@ -227,7 +229,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
   if (isWhole && lost.length > 0) throw new FuzzFinding(`${log.name}: ${lost.length} batches are not served any more`);
 }
 
-/** Uses the recovered log as a broker would: lookups, a truncation and an append. */
+/** Uses the recovered log as a broker would: it runs lookups, sometimes truncates, and appends a batch. */
 function use(log: PartitionLog, random: Random, nowMs: number): void {
   const guarded = (action: () => unknown): void => {
     try {
@@ -324,8 +326,8 @@ function openAndExamine(
     return rethrowUnlessNamesPath(error);
   }
   const nowMs = runtime.clock.wallMs();
-  // A broker recreates each log with the topic id from the cluster metadata. Do the same here, which repairs a
-  // corrupted partition.metadata file.
+  // A broker calls `createLog` for each of its partitions, with the topic id from the cluster metadata. Do the same
+  // here, which repairs a corrupted partition.metadata file.
   for (const topic of topics) directory.createLog(topic, toPartitionId(0), toTopicId(topicIds[topic] ?? ''));
   for (const log of directory.logs.values()) {
     if (log.topic in topicIds) examine(log, written, corruption, random);

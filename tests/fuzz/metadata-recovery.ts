@@ -1,5 +1,5 @@
 // Fuzzes metadata recovery: it corrupts a node's metadata log, snapshots or election state, and restarts the node. The
-// node must either replay committed records from the start without gaps, or fail with an error that names the path.
+// node must either replay a gapless prefix of the committed records, or fail with an error that names the path.
 
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
 import { RaftGroup, type RaftGroupMember } from '../../main/broker/raft/raft-group.test-kit.ts';

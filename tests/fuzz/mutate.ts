@@ -1,4 +1,4 @@
-// Corrupts bytes with bit flips, extreme lengths, truncation, repetition, splicing and zeroed pages.
+// Corrupts bytes in random ways, such as bit flips, extreme integers, truncation, splicing and zeroed pages.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 import { pickRandom } from './fuzz-target.ts';

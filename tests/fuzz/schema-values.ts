@@ -36,7 +36,8 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
 };
 
 /**
- * Names and ids that exist on the broker. Random requests use them often, so that they are not all rejected as unknown.
+ * Realistic values that the generator often picks, such as the names and ids of existing topics. Without them, nearly
+ * every random request would be rejected for naming something unknown.
  */
 export type KnownFieldValues = {
   readonly texts: readonly string[];

@@ -1,5 +1,6 @@
 // Fuzzes the text parsers: drill files, config values, message filters, topic regular expressions, deep links and the
-// small files of a data directory. Each parser must finish quickly, and may throw only its own error type.
+// small files of a data directory. Each parser must finish quickly, and may throw only the errors that its callers
+// expect.
 
 import { parseDeepLink } from '../../app/electron/deep-links.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
@@ -35,7 +36,7 @@ import { mutateBytes } from './mutate.ts';
 const takesMsMax = 1000;
 const inputsPerSeed = 40;
 
-/** Checks that `read` finishes in time and throws only errors that `isRefusal` accepts. */
+/** Checks that `read` finishes in time, and that `isRefusal` returns true for any error that it throws. */
 function checkParser(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
   const startMs = readProcessCpuMs();
   try {
@@ -306,7 +307,7 @@ type SmallFile = {
 };
 
 /**
- * Returns a predicate that accepts an error only if its message names the file. A user needs that name to repair or
+ * Returns a predicate for errors that name the file and are not programming errors. A user needs the name to repair or
  * remove the file.
  */
 const namesFile = (name: string) => (error: unknown) =>
@@ -349,8 +350,7 @@ const smallFiles: readonly SmallFile[] = [
     }),
     read: (disk) => {
       const topology = new ClusterDirectory('/d', disk).readTopology();
-      // Use the parsed brokers and ports as `highwater up` does, so that a malformed value that passed the parser
-      // throws here.
+      // Iterate over the parsed brokers, so that a malformed list that passed the parser throws here.
       return topology?.brokers.map(({ id, port }) => ({ id, port: port + 1 })).length;
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('cluster.json')(error),

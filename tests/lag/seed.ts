@@ -13,8 +13,8 @@ export const retentionMs = 10 * hourMs;
 export const shareGroupId = 'couriers';
 
 /**
- * The consumer groups to create. `committed` is the group's committed offset on partition 0. `unread` is the offset of
- * its oldest unread record, or null if it has none.
+ * The consumer groups to create. `committed` is the group's committed offset on partition 0. `unread` is the offset
+ * that Highwater must report for the group's oldest unread record, or null if there is none.
  */
 export const seededGroups = [
   { groupId: 'g-plain', topic: 'plain', committed: 40, unread: 40 },

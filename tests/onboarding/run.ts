@@ -1,6 +1,6 @@
 // `npm run onboarding` measures how long a new user takes from `npm start` until they have killed a leader and read the
-// result. It follows the UI's guidance: it runs the first drill, and then kills a broker manually. It fails if that
-// takes too long.
+// result. The script follows the UI's guidance: it runs the first drill, and then kills a broker manually. It fails if
+// that takes too long.
 //
 // Each step is printed with its time, and --write-docs saves the table in docs/reports/onboarding.md. Requires
 // Chromium.

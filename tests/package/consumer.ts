@@ -22,8 +22,9 @@ export type Tarball = { readonly path: string; readonly bytes: number; readonly 
 type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: boolean }>> };
 
 /**
- * Builds the environment for a command that runs in `directory`. It removes the variables by which `npm run` points
- * child processes at this checkout. The user's npm settings, such as the registry and the cache, are kept.
+ * Builds the environment for a command that runs in `directory` with the given Node executable. It removes the
+ * variables by which `npm run` points child processes at this checkout. The user's npm settings, such as the registry
+ * and the cache, are kept.
  */
 export function buildCommandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
   const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
@@ -107,14 +108,19 @@ function readLockFile(directory: string): LockFile {
 
 export const leaderCrashDrillArguments = ['drill', 'run', 'leader-crash', '--json'];
 
-/** Extracts the verdict's summary from the output of `highwater drill run --json`. Throws if the drill did not pass. */
+/**
+ * Extracts the summary of the result from the output of `highwater drill run --json`. Throws if the drill did not pass.
+ */
 export function extractDrillSummary(output: string): string {
   const { verdict } = JSON.parse(output) as { verdict: { passed: boolean; summary: string } };
   if (!verdict.passed) throw new Error(`The drill failed: ${verdict.summary}`);
   return verdict.summary;
 }
 
-/** Compiles the project's TypeScript files, including the package's declarations. Returns the compiler's output. */
+/**
+ * Compiles the project's TypeScript files, including the package's declarations. Resolves with the compiler's output,
+ * and rejects if there are type errors.
+ */
 export function checkTypes(
   project: string,
   compiler: 'typescript' | '@typescript/native',

@@ -1,5 +1,5 @@
-// Compares two clusters' responses to the same requests, field by field. In arrays of objects the order is ignored,
-// because Kafka often takes it from a hash table.
+// Compares two clusters' responses to the same requests, field by field. Objects in an array are matched by key where
+// possible, because Kafka often returns them in hash table order.
 
 import type { RecordedStep } from './side.ts';
 
@@ -24,8 +24,8 @@ export function compareResponses(
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'request not sent' }];
     const theirs = known.get(step);
-    // A missing response is recorded as a string, such as "no answer". The types therefore differ if only one cluster
-    // responded.
+    // A step without a response is recorded as a string, such as "no answer". If only one cluster responded, report a
+    // single difference for the whole step.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
     return compareFields(at, flattenFields(answer), flattenFields(theirs));
   });

@@ -22,8 +22,8 @@ const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);
 
 /**
- * Fields that hold server-generated ids, which differ between clusters. Positive values are replaced with placeholders,
- * as is a `producerId` of 0.
+ * Fields that hold server-generated ids, which differ between clusters. Valid ids in these fields are replaced with
+ * placeholders.
  */
 const generatedFields: ReadonlySet<string> = new Set(['producerId', 'sessionId', 'subscriptionId']);
 
@@ -40,8 +40,8 @@ const ignoredFields: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Matches a server-generated member id: 22 base64 characters. When a scenario chooses such an id itself, the id starts
- * with "bWVtYmVy" ("member" in base64), and does not match.
+ * Matches a member id that the server generated: 22 base64 characters. It excludes the ids that scenarios choose
+ * themselves, which start with "bWVtYmVy" ("member" in base64).
  */
 const generatedMemberId = /^(?!bWVtYmVy)[\w-]{22}$/;
 /** Matches the timestamp bounds in an error message, which depend on the clock. */

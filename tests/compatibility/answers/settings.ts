@@ -13,7 +13,8 @@ export const clusterSetups = [
 export type ClusterSetup = (typeof clusterSetups)[number];
 
 /**
- * The login of an unprivileged user, who may do only what ACLs allow. Clients that do not log in act as the super user.
+ * The credentials of the guest, an unprivileged user who may do only what ACLs allow. Clients that do not log in act as
+ * the super user.
  */
 export const guestCredentials = { name: 'guest', password: 'guest' } as const;
 

@@ -1,5 +1,5 @@
-// A scenario's client for one of the two clusters being compared. It sends requests and records each response under the
-// name of its step.
+// The client through which a scenario talks to one of the two clusters being compared. It sends requests and records
+// the responses, each under a step name.
 
 import type { NodeAddress } from '../../benchmarks/clusters/cluster.ts';
 import { pause } from '../../benchmarks/clusters/cluster.ts';
@@ -27,8 +27,8 @@ export type RequestScenario = {
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
   /**
-   * The user that sends the requests of `ask` and `askEach`. Defaults to the super user. It does not apply to
-   * unrecorded setup requests.
+   * The user that sends the requests of `ask` and `askEach`. Defaults to the super user. Other methods, such as
+   * `askUntil` and `unrecorded`, ignore this setting.
    */
   readonly asker?: 'guest';
   run(side: ScenarioClient): Promise<void>;
@@ -91,8 +91,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Sends a request once in each stable API version, and records each response. `from` and `to` limit the versions.
-   * Resolves with the last response.
+   * Sends a request once in each stable API version, and records each response. `from` and `to` override the version
+   * range. Resolves with the last response.
    */
   async askEach<Q, P>(
     step: string,
@@ -109,7 +109,7 @@ export class ScenarioClient {
   }
 
   /**
-   * Repeats a request until `isSettled` accepts the response, and records only the accepted response. Use it for
+   * Repeats a request until `isSettled` returns true for the response, and records only that response. Use it for
    * changes that take effect with a delay.
    */
   async askUntil<Q, P>(

@@ -21,8 +21,8 @@ export const consumerGroupId = 'billing';
 export const trimmedStartOffset = 30;
 
 /**
- * The client-side state of an idempotent producer. The test keeps using it after the other implementation has taken
- * over the data directories.
+ * The client-side state of an idempotent producer. The test keeps using this state after Kafka has taken over
+ * Highwater's data directories, or the reverse.
  */
 export type IdempotentProducerState = {
   readonly id: number;
@@ -140,8 +140,8 @@ async function send(
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
-    // Throwing here makes `toLeader` retry the request. OUT_OF_ORDER_SEQUENCE_NUMBER is not retriable, so it is thrown
-    // further down instead.
+    // Throwing here makes `toLeader` retry the request. OUT_OF_ORDER_SEQUENCE_NUMBER must not be retried, so it is
+    // thrown only after `toLeader` returns.
     if (errorCode !== outOfOrderSequence) throwOnError('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);

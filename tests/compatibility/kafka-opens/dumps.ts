@@ -6,7 +6,10 @@ import { join } from 'node:path';
 import { spawnJava } from './nodes.ts';
 
 const dumped = /\.(log|index|timeindex|txnindex|snapshot)$/;
-/** Matches the tool's messages for an unreadable file, or for an index that disagrees with its log. */
+/**
+ * Matches the tool's messages that indicate a problem, such as an unreadable file or an index that disagrees with its
+ * log.
+ */
 const complaint = /exception|mismatch|isvalid: false|out of order|not consecutive|not supported|could not|Invalid/i;
 
 const zeros = ' (zeros kept ahead)';

@@ -22,7 +22,7 @@ import {
 import type { StageContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
-/** The id of the node that Kafka replaces. */
+/** The id of the Highwater node that is replaced by a Kafka node. */
 const kafkaId = 3;
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 

@@ -37,8 +37,8 @@ const topicSource = 1;
 const clusterDefaultSource = 3;
 
 /**
- * Collects the cluster's state. The records of topics listed in `cleaned` are not read, because the cleaner may remove
- * some at any time.
+ * Collects the cluster's state, leaving out internal topics. The records of the topics in `cleaned` are not read,
+ * because the log cleaner may remove some at any time.
  */
 export async function readClusterState(
   wire: RetryingClient,

@@ -43,8 +43,9 @@ export class MixedCluster {
   }
 
   /**
-   * Restarts a node as Highwater or as Kafka, as given by `to`, on the same directory. The node is stopped cleanly, and
-   * `meanwhile` runs while it is down. Resolves when all replicas are in sync again.
+   * Replaces a Highwater node with Kafka, or the reverse, on the same directory. `to` is the new implementation. The
+   * old node is stopped cleanly, and `meanwhile` runs before the new one starts. Resolves when all replicas are in sync
+   * again.
    */
   async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);

@@ -17,7 +17,9 @@ export function runRollingNodeSwapStage(setting: StageContext): Promise<string[]
   return runNodeSwaps(setting, nodeIds, []);
 }
 
-/** Runs the rolling swap between Highwater and Kafka on two of the three nodes, with TLS and SASL between the nodes. */
+/**
+ * Replaces two of the three Highwater nodes with Kafka and then swaps them back, with TLS and SASL between the nodes.
+ */
 export function runSecuredRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
   return runNodeSwaps(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
@@ -77,7 +79,10 @@ async function write(
   }
 }
 
-/** Checks that the node leads its preferred partitions, and is either the quorum's leader or a caught-up voter. */
+/**
+ * Triggers a preferred leader election, and waits until every partition has its preferred leader. Then waits until node
+ * `id` is either the quorum's leader or a caught-up voter.
+ */
 async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<void> {
   await retry('the preferred leaders', async () => {
     const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });

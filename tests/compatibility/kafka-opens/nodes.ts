@@ -10,15 +10,15 @@ import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
 /**
- * The shutdown timeout is long. When three Kafka nodes stop at once, each one waits for a controller that has already
- * stopped.
+ * The shutdown timeout is long because, when three Kafka nodes stop at once, a node can be left waiting for a
+ * controller that has already stopped.
  */
 const endTimeoutMs = 240_000;
 export const nodeIds = [1, 2, 3] as const;
 
 /**
- * Configs for both Highwater and Kafka nodes. Internal topics are small, and timeouts are long so that three JVMs
- * starting at once on a busy machine still form a quorum.
+ * Configs shared by Highwater and Kafka nodes. The timeouts are long so that three JVMs starting at once on a busy
+ * machine still form a quorum.
  */
 export const commonBrokerConfigs: BrokerProperties = {
   'controller.quorum.election.timeout.ms': '4000',
@@ -34,7 +34,7 @@ export const commonBrokerConfigs: BrokerProperties = {
   // not been checkpointed yet.
   'log.flush.start.offset.checkpoint.interval.ms': '1000',
 };
-/** Flags that minimize the overhead of a JVM that runs for about a minute. */
+/** Flags that reduce the JVM's startup time and memory use. */
 const javaFlags = ['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 export type BrokerProperties = Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ export type StageOutcome = {
   readonly handovers: readonly RecordCountComparison[];
 };
 
-/** Renders the report. If a stage has several outcomes, the last one is used. */
+/** Renders the report. If a test stage was run more than once, its last outcome is used. */
 export function renderReport(outcomes: readonly StageOutcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
   const known = interoperabilityStages.flatMap(({ name, title }) => {

@@ -1,4 +1,4 @@
-// The interface of one stage of `npm run kafka-opens`, and the context that a stage receives.
+// Types for the stages of `npm run kafka-opens`. A stage is an independent test that runs on its own cluster.
 
 import type { ClusterState } from './facts.ts';
 

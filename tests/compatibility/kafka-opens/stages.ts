@@ -1,5 +1,5 @@
-// The test stages. Each hands data directories or nodes from Highwater to Kafka, or back, in a different way. A stage
-// returns its problems, so an empty list is a pass.
+// The stages (independent tests) of `npm run kafka-opens`. Each one hands data directories or nodes from Highwater to
+// Kafka, or the reverse. A stage returns the problems that it found, and passes if there are none.
 
 import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';

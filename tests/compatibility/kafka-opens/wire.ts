@@ -1,5 +1,5 @@
-// A retrying Kafka protocol client for Highwater and Kafka nodes. Leaders move and coordinators reload while nodes are
-// swapped, so requests are retried until they succeed or time out.
+// A Kafka protocol client for Highwater and Kafka nodes. Leaders and coordinators move while nodes are swapped, so
+// requests to them are retried until they succeed or time out.
 
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';

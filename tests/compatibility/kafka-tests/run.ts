@@ -70,8 +70,8 @@ async function main(): Promise<number> {
       .flatMap((group) => group.classes)
       .filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
-      // `classes` replaces some of Kafka's test classes with versions that start Highwater brokers. To test Kafka
-      // itself, put `classes` last on the class path, so that Kafka's own versions win.
+      // The `classes` directory holds replacements for some of Kafka's test classes, which start Highwater brokers
+      // instead. With --kafka, put the directory last on the class path, so that Kafka's own classes take precedence.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runKafkaTestClass(name, classPath, values.tests);
       outcomes.push(...found);

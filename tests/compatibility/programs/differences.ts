@@ -1,5 +1,5 @@
-// Compares a program's output on a Highwater cluster with its output on an Apache Kafka cluster, line by line. A
-// difference without a known reason counts as a Highwater bug.
+// Compares a program's output on a Highwater cluster with its output on an Apache Kafka cluster, line by line. Any
+// difference other than the order of the lines counts as a Highwater bug.
 
 import type { ProgramResult } from './program.ts';
 

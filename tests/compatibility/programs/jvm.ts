@@ -16,12 +16,12 @@ import {
 } from '../clients.ts';
 
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
-/** Flags that minimize the overhead of a JVM that runs for a few seconds. */
+/** Flags that reduce the JVM's startup time and memory use. */
 const shortLived = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 /**
- * Returns a directory with the jars of the Kafka server, its tools, Streams, and Connect with its file connectors.
- * Fetches them if necessary.
+ * Returns the directory with Kafka's jars. This is `kafkaLibs` if it is set. Otherwise the jars of the server, the
+ * tools, Streams and Connect are fetched into the cache on first use.
  */
 export async function ensureKafkaJars({ cache, kafkaLibs }: InstallOptions): Promise<string> {
   if (kafkaLibs !== null) return kafkaLibs;

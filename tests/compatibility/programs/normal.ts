@@ -30,8 +30,8 @@ export function normalizeOutput(text: string, { cluster }: ProgramCaseContext): 
 }
 
 /**
- * Tells a random base64 UUID from an ordinary name of the same length. Such a UUID almost always mixes lower case,
- * upper case and a digit, `_` or `-`.
+ * Guesses whether a 22-character word is a random base64 UUID rather than an ordinary name. Such a UUID almost always
+ * contains a lowercase letter, an uppercase letter, and a digit, `_` or `-`.
  */
 const isBase64Uuid = (word: string): boolean => /[a-z]/.test(word) && /[A-Z]/.test(word) && /[\d_-]/.test(word);
 

@@ -1,5 +1,5 @@
-// Runs a third-party program against a cluster, case by case. Each case makes its own assertions and returns normalized
-// output (without ports, ids and times), so that two clusters can be compared.
+// Runs a third-party program against a cluster, case by case. Each case makes its own assertions, and returns a text
+// that should be the same on Highwater and on Kafka.
 
 import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../../benchmarks/observer.ts';
@@ -15,7 +15,7 @@ export type ProgramCaseContext = {
 export type ProgramTestCase = {
   /** The name of the case, which must be unique within its program. */
   readonly name: string;
-  /** Returns the normalized output. Throws if an assertion fails. */
+  /** Returns the text to compare between clusters: normalized output or a summary. Throws if an assertion fails. */
   run(): Promise<string>;
 };
 

@@ -21,7 +21,9 @@ export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
   serializersProgram,
 ];
 
-/** Broker configs for both Highwater and Kafka: an authorizer, small internal topics and short delays. */
+/**
+ * Broker configs that the programs need on both Highwater and Kafka, such as an authorizer and short group timeouts.
+ */
 export const programBrokerConfigs: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',

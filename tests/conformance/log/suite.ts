@@ -49,7 +49,7 @@ export const createProducerSequencesSuite = (makeDisk = createSimulatedTestDisk)
 export const createCompactionSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('compaction', 'compaction.jsonl.gz', checkCompaction, makeDisk);
 
-/** The log suites on the simulated disk, for `npm run conformance`. */
+/** The suites in this file, on the simulated disk, for `npm run conformance`. */
 export const logSuites: readonly ConformanceSuite[] = [
   createSegmentsSuite(),
   createRecoverySuite(),
@@ -184,8 +184,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // Pass the transaction verification guard only for sequence 0, as the program that generated the test vectors did
-      // in effect. It reused one guard for all batches, and Kafka accepts a guard only once.
+      // Pass the transaction verification guard only for sequence 0, to match the test vectors. The program that
+      // generated them reused one guard for all batches, and Kafka honors a guard only once.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

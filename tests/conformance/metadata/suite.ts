@@ -52,7 +52,10 @@ function hex(records: DecodedSnapshot['records']): string[] {
   return records.map(({ frame }) => frame.toString('hex'));
 }
 
-/** Serializes a record with its features sorted by name, because Kafka writes them in no fixed order. */
+/**
+ * Serializes a record for comparison. The features in a broker or controller registration are sorted by name, because
+ * Kafka writes them in no fixed order.
+ */
 function canonical(record: MetadataRecord): string {
   const sorts = record.name === 'RegisterBrokerRecord' || record.name === 'RegisterControllerRecord';
   if (!sorts) return JSON.stringify(record);

@@ -34,95 +34,90 @@ function first(batches: Iterable<RecordBatch>): RecordBatch {
   throw new Error('no batch');
 }
 
-describe.each(['crashed', 'clean'])(
-  'Highwater’s Raft implementation on the data directories of a %s Kafka cluster',
-  (kind) => {
-    const files = new Map(nodeIds.map((id) => [id, metadataFiles(`${kind}-node-${id}`)]));
-    const elections = nodeIds.map((id) => parseElectionState(String(files.get(id)?.get('quorum-state'))));
+describe.each(['crashed', 'clean'])('Highwater’s Raft implementation on Kafka’s “%s” data directories', (kind) => {
+  const files = new Map(nodeIds.map((id) => [id, metadataFiles(`${kind}-node-${id}`)]));
+  const elections = nodeIds.map((id) => parseElectionState(String(files.get(id)?.get('quorum-state'))));
 
-    it('continues the log at a later epoch without losing a record', async () => {
-      const group = new RaftGroup({
-        seed: kind,
-        voterCount: 3,
-        isContinued: true,
-        prepareDisk: (disk, nodeId) => {
-          disk.makeDirectory('/data/__cluster_metadata-0');
-          for (const [name, bytes] of files.get(nodeId) ?? []) {
-            disk.writeFileAtomic(`/data/__cluster_metadata-0/${name}`, bytes);
-          }
-        },
-      });
-      group.startAll();
-      const ends = nodeIds.map((id) => group.member(id).node.logEndOffset);
-      const offset = await group.appendAndCommit('one of ours');
-      await group.converge();
-      // The new record must follow Kafka's last record. A few leader-change records may lie between them.
-      expect(offset).toBeGreaterThan(Math.max(...ends));
-      expect(offset).toBeLessThan(Math.max(...ends) + 5);
-      const { epoch } = (await group.waitForLeader()).node.report();
-      expect(epoch).toBeGreaterThan(Math.max(...elections.map((election) => election.epoch)));
-      for (const id of nodeIds) expect(group.member(id).listener.snapshotsSeen).toBe(1);
-      group.crash(1);
-      group.start(1);
-      await group.converge();
-    });
-
-    it('writes quorum-state files with the same bytes as Kafka', () => {
-      for (const id of nodeIds) {
-        const text = String(files.get(id)?.get('quorum-state'));
-        expect(formatElectionState(parseElectionState(text), 0, nodeIds)).toBe(text);
-      }
-    });
-
-    it('writes leader-change batches with the same bytes as Kafka', () => {
-      const log = files.get(1)?.get('00000000000000000000.log') ?? Buffer.alloc(0);
-      const batch = first(iterateBatches(log));
-      const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
-      expect(
-        buildLeaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(
-          batch.bytes,
-        ),
-      ).toBe(true);
-    });
-
-    it('writes snapshots with the same header, footer and batch layout as Kafka', () => {
-      for (const id of nodeIds) {
-        for (const [name, bytes] of files.get(id) ?? []) {
-          if (!name.endsWith('.checkpoint')) continue;
-          const batches = [...iterateBatches(bytes)];
-          const [header, ...rest] = batches;
-          const footer = rest.pop();
-          if (header === undefined || footer === undefined) throw new Error(`${name} is no snapshot`);
-          const epoch = header.partitionLeaderEpoch;
-          const lastContainedMs = readControlBatch(header).lastContainedLogTimestampMs ?? -1;
-          const at = (batch: RecordBatch): { baseOffset: number; epoch: number; timestampMs: number } => ({
-            baseOffset: batch.baseOffset,
-            epoch,
-            timestampMs: batch.baseTimestamp,
-          });
-          expect(buildSnapshotHeaderBatch(at(header), lastContainedMs, null).equals(header.bytes)).toBe(true);
-          expect(buildSnapshotFooterBatch(at(footer)).equals(footer.bytes)).toBe(true);
-          const records = rest.flatMap((batch) =>
-            [...readBatchRecords(batch)].map(({ value }) => value?.toString('latin1') ?? ''),
-          );
-          const contents = {
-            timestampMs: 1,
-            lastContainedLogTimestampMs: lastContainedMs,
-            records,
-            dynamicVoters: null,
-            batchBytesMax: 8 * 1024 * 1024,
-          };
-          const ours = encodeSnapshot(epoch, contents, latin1StringCodec);
-          const shape = (each: Buffer): unknown =>
-            [...iterateBatches(each)].map((batch) => [
-              batch.baseOffset,
-              batch.lastOffset,
-              batch.isControl,
-              batch.sizeInBytes,
-            ]);
-          expect(shape(ours)).toEqual(shape(bytes));
+  it('continues Kafka’s metadata log at a later epoch without losing a record', async () => {
+    const group = new RaftGroup({
+      seed: kind,
+      voterCount: 3,
+      isContinued: true,
+      prepareDisk: (disk, nodeId) => {
+        disk.makeDirectory('/data/__cluster_metadata-0');
+        for (const [name, bytes] of files.get(nodeId) ?? []) {
+          disk.writeFileAtomic(`/data/__cluster_metadata-0/${name}`, bytes);
         }
-      }
+      },
     });
-  },
-);
+    group.startAll();
+    const ends = nodeIds.map((id) => group.member(id).node.logEndOffset);
+    const offset = await group.appendAndCommit('one of ours');
+    await group.converge();
+    // The new record must follow Kafka's last record. A few leader-change records may lie between them.
+    expect(offset).toBeGreaterThan(Math.max(...ends));
+    expect(offset).toBeLessThan(Math.max(...ends) + 5);
+    const { epoch } = (await group.waitForLeader()).node.report();
+    expect(epoch).toBeGreaterThan(Math.max(...elections.map((election) => election.epoch)));
+    for (const id of nodeIds) expect(group.member(id).listener.snapshotsSeen).toBe(1);
+    group.crash(1);
+    group.start(1);
+    await group.converge();
+  });
+
+  it('writes quorum-state files with the same bytes as Kafka', () => {
+    for (const id of nodeIds) {
+      const text = String(files.get(id)?.get('quorum-state'));
+      expect(formatElectionState(parseElectionState(text), 0, nodeIds)).toBe(text);
+    }
+  });
+
+  it('writes leader-change batches with the same bytes as Kafka', () => {
+    const log = files.get(1)?.get('00000000000000000000.log') ?? Buffer.alloc(0);
+    const batch = first(iterateBatches(log));
+    const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
+    expect(
+      buildLeaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(batch.bytes),
+    ).toBe(true);
+  });
+
+  it('writes snapshots with the same header, footer and batch layout as Kafka', () => {
+    for (const id of nodeIds) {
+      for (const [name, bytes] of files.get(id) ?? []) {
+        if (!name.endsWith('.checkpoint')) continue;
+        const batches = [...iterateBatches(bytes)];
+        const [header, ...rest] = batches;
+        const footer = rest.pop();
+        if (header === undefined || footer === undefined) throw new Error(`${name} is no snapshot`);
+        const epoch = header.partitionLeaderEpoch;
+        const lastContainedMs = readControlBatch(header).lastContainedLogTimestampMs ?? -1;
+        const at = (batch: RecordBatch): { baseOffset: number; epoch: number; timestampMs: number } => ({
+          baseOffset: batch.baseOffset,
+          epoch,
+          timestampMs: batch.baseTimestamp,
+        });
+        expect(buildSnapshotHeaderBatch(at(header), lastContainedMs, null).equals(header.bytes)).toBe(true);
+        expect(buildSnapshotFooterBatch(at(footer)).equals(footer.bytes)).toBe(true);
+        const records = rest.flatMap((batch) =>
+          [...readBatchRecords(batch)].map(({ value }) => value?.toString('latin1') ?? ''),
+        );
+        const contents = {
+          timestampMs: 1,
+          lastContainedLogTimestampMs: lastContainedMs,
+          records,
+          dynamicVoters: null,
+          batchBytesMax: 8 * 1024 * 1024,
+        };
+        const ours = encodeSnapshot(epoch, contents, latin1StringCodec);
+        const shape = (each: Buffer): unknown =>
+          [...iterateBatches(each)].map((batch) => [
+            batch.baseOffset,
+            batch.lastOffset,
+            batch.isControl,
+            batch.sizeInBytes,
+          ]);
+        expect(shape(ours)).toEqual(shape(bytes));
+      }
+    }
+  });
+});

@@ -8,7 +8,10 @@ import { parseRegistryRecord } from '../../../main/registry/server/state/records
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { recordedRestCases, type RestCase } from './golden-cases.ts';
 
-/** The cases in which Highwater's response deliberately differs from that of Confluent's registry, by case number. */
+/**
+ * The cases in which Highwater deliberately differs from Confluent's registry, by case number. Their requests are sent,
+ * but the results are not compared.
+ */
 const intentionalDifferences: ReadonlyMap<number, string> = new Map([
   [1, 'no NOOP record is written at startup, because the log end offset is requested instead'],
   [12, 'the commit id differs'],
@@ -89,7 +92,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
   expect((await listed('')).filter((subject) => subject.startsWith(':'))).toEqual([]);
 });
 
-test('replaying the records that Confluent’s registry wrote yields the same state as handling the requests', () => {
+test('replaying Confluent’s recorded _schemas records yields the same state as handling the recorded requests', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of recordedRestCases.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({

@@ -1,4 +1,4 @@
-// Checks that serializing a value produces exactly the bytes that Confluent's serializers produced.
+// Checks Highwater's serializers and deserializers against bytes that Confluent's serializers produced.
 
 import { expect, test } from 'vitest';
 import { findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';

@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
 }
 
 /**
- * Whether a Fetch test vector has a high watermark of exactly 2^53−1. Such a value must be decoded in wide (bigint)
- * mode, because the codec uses the number 2^53−1 to represent the default, 2^63−1.
+ * Whether a Fetch test vector has a high watermark of exactly 2^53−1. Such a vector must be decoded in wide (bigint)
+ * mode, because the codec treats that number as a placeholder for the default value, 2^63−1.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (
@@ -98,7 +98,10 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
   return null;
 }
 
-/** Round-trips a stored record through the same framing functions that the engine uses. */
+/**
+ * Checks the framed form of a stored record. Metadata and coordinator records are round-tripped through the engine's
+ * framing functions. Other records must consist of the version followed by the body.
+ */
 function checkFrame(line: JsonObject, message: Message<unknown>): string | null {
   const expected = line['frame'] as string;
   const version = line['version'] as number;

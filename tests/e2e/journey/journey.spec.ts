@@ -96,7 +96,7 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the Health screen reports a single-replica topic, offers a fix, and predicts that the topic goes offline without its broker', async ({
+    test('the Health screen reports a single-replica topic, offers a reassignment, and predicts the outage if the broker fails', async ({
       page,
       journey,
     }) => {
@@ -124,7 +124,7 @@ for (const [kind, prefix] of [
     });
 
     if (kind === 'local') {
-      test('the Learn screen keeps course progress and explains terms, and the drill library hides each drill’s outcome', async ({
+      test('the Learn screen keeps course progress and explains terms, and the drill library does not reveal a drill’s outcome', async ({
         page,
         journey,
       }) => {
@@ -266,7 +266,7 @@ for (const [kind, prefix] of [
       await next.close();
     });
 
-    test('a failed connector shows its root cause, and editing its config keeps the hidden password', async ({
+    test('a failed connector shows the root cause, and a config edit preserves the hidden password', async ({
       page,
       journey,
     }) => {
@@ -319,7 +319,7 @@ for (const [kind, prefix] of [
   });
 }
 
-test('importing a config file with several profiles asks which one to use, and switching profiles clears the password', async ({
+test('the connection form asks which profile of an imported config file to use, and switching profiles clears the password', async ({
   page,
   journey,
 }) => {
@@ -351,7 +351,7 @@ test('the clone dialog previews the selected topics', async ({ page, journey }) 
   await expect(clusters.dialog().getByRole('button', { name: 'Clone', exact: true })).toBeDisabled();
 });
 
-test('dropping a highwater.yaml file and its seed data on the window creates and starts a cluster with that data', async ({
+test('dropping a highwater.yaml file and a records file on the window starts a new cluster with those records', async ({
   page,
   journey,
 }) => {

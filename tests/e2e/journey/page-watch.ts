@@ -6,8 +6,8 @@ import { expect, type Page } from '@playwright/test';
 const stayMs = 2500;
 
 /**
- * Matches the WebSocket frames that start a query or a subscription. A screen should not send them again unless the
- * user interacts with it.
+ * Matches the WebSocket frames that start a subscription or a message query. A screen should not send them again unless
+ * the user interacts with it.
  */
 const startsQuery = /"subscribe"|"messages\.positions"/;
 
@@ -33,8 +33,8 @@ export class PageErrorWatcher {
   }
 
   /**
-   * Waits on the current screen while cluster updates arrive for 2.5 seconds. Fails if any query or subscription
-   * restarts in that time.
+   * Stays on the current screen for at least 2.5 seconds while cluster updates arrive. Fails if a subscription or a
+   * message query starts in that time.
    */
   async stay(): Promise<void> {
     const known = this.#starts.length;

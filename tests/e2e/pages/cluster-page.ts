@@ -35,10 +35,7 @@ export class ClusterPage {
     return this.page.getByRole('region', { name: 'Stage' });
   }
 
-  /**
-   * The list item that describes a broker to screen readers. It belongs to the stage, which is the animated cluster
-   * diagram.
-   */
+  /** The list item that describes a broker to screen readers in the animated cluster diagram (the "stage"). */
   brokerOnStage(brokerId: number): Locator {
     return this.stage()
       .getByRole('listitem')
@@ -49,7 +46,7 @@ export class ClusterPage {
     return this.page.getByRole('grid', { name: 'Partitions by broker' });
   }
 
-  /** The region that holds the partition matrix, its toolbar and its empty state. */
+  /** The region that holds the partition table, its toolbar and its empty state. */
   matrix(): Locator {
     return this.page.getByRole('region', { name: 'Brokers and partitions' });
   }

@@ -1,4 +1,4 @@
-// Page object for the Clusters screen.
+// Page object for the Clusters screen. The code calls each cluster in that list a workspace.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 

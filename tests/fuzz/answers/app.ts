@@ -1,6 +1,6 @@
-// Fuzzes the client that the app uses for external clusters. A fake cluster lets it connect, and then sends random
-// field values, corrupted bytes and wrong frame lengths. Calls may fail, but the client must not crash, stall or throw
-// a programming error such as TypeError.
+// Fuzzes the client that the app uses for external clusters. A fake cluster lets the client connect, and then responds
+// with random field values, corrupted bytes and wrong frame lengths. Calls may fail, but the client must not crash,
+// stall or throw a programming error such as TypeError.
 
 import type { ClusterEndpoint, InputOf } from '../../../main/contract/contract.ts';
 import { encodeBase64 } from '../../../main/core/bytes.ts';
@@ -26,7 +26,7 @@ const clientNode = 1;
 const serverNode = 2;
 const port = 9092;
 const callCount = 60;
-/** An event that takes more CPU time than this counts as a stall. */
+/** A simulated event that takes more CPU time than this counts as a stall. */
 const stallMsMax = 1000;
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 
@@ -57,7 +57,7 @@ const read = {
 
 type EngineCall = { readonly [Name in ClusterEndpoint]: readonly [Name, InputOf<Name>] }[ClusterEndpoint];
 
-/** The requests that the UI sends to the engine when a user browses or changes a cluster. */
+/** A selection of the requests that the UI sends to the engine when a user browses or changes a cluster. */
 const engineCalls: readonly EngineCall[] = [
   ['cluster.snapshot', {}],
   ['topic.configs', { topic: 'orders' }],

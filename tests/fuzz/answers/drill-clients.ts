@@ -83,8 +83,8 @@ async function run(random: Random): Promise<number> {
   };
 
   /**
-   * Runs `work` on the simulated client node and waits for it. It may fail, but a programming error or a timeout is
-   * reported as a finding.
+   * Runs `work` on the simulated client node and waits for it. Ordinary errors are ignored. A programming error or a
+   * timeout causes a FuzzFinding.
    */
   const ask = async (what: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
     let isOver = false;

@@ -1,9 +1,10 @@
-// Checks that a process reading corrupted responses neither crashes nor blocks its event loop for more than a second.
+// Monitors a process that reads corrupted responses for unhandled rejections, event-loop stalls and retry loops without
+// backoff.
 
 import { readProcessCpuMs, FuzzFinding } from '../fuzz-target.ts';
 import type { ResponseCorrupter } from './response-corrupter.ts';
 
-/** An event that takes more CPU time than this counts as a stall. */
+/** A simulated event that takes more CPU time than this counts as a stall. */
 const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
@@ -51,7 +52,7 @@ export class CrashAndStallMonitor {
     }
   }
 
-  /** Throws a FuzzFinding if the process has crashed or stalled. */
+  /** Throws a FuzzFinding if any problem has been recorded, such as a stall or an unhandled rejection. */
   check(corrupter: ResponseCorrupter): void {
     if (this.#problems.length === 0) return;
     throw new FuzzFinding(`${this.#problems.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);

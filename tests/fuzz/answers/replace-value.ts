@@ -10,8 +10,8 @@ const boundaryValues = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.M
 const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', '../..'];
 
 /**
- * Replaces one random value of `message` in place. The new value may be out of range for its field, in which case
- * encoding the message throws.
+ * Picks a random field or array element of `message`, and changes its value in place. A struct or null is left
+ * unchanged. The new value may be out of range for its field, in which case encoding the message throws.
  */
 export function replaceRandomValue(message: unknown, random: Random): unknown {
   const places: FieldLocation[] = [];

@@ -17,7 +17,7 @@ const correlationIdBytes = 4;
 const lastCount = 6;
 
 export class ResponseCorrupter {
-  /** Corrupts one in this many responses. Infinity disables corruption. */
+  /** On average, one in this many responses is corrupted. Infinity disables corruption. */
   oneIn = Infinity;
   count = 0;
   /**

@@ -1,5 +1,5 @@
-// Scenarios for the classic group protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup, static members, and
-// describing and listing groups.
+// Scenarios for the classic group protocol, such as joining, heartbeats, rebalances, static members, and describing and
+// listing groups.
 
 import { deleteGroupsApi } from '../../../../main/wire/protocol/messages/delete-groups.ts';
 import { describeGroupsApi } from '../../../../main/wire/protocol/messages/describe-groups.ts';

@@ -1,4 +1,5 @@
-// Scenarios for cluster-wide requests: nodes, the quorum, elections, reassignments and features.
+// Scenarios for cluster-wide requests, such as DescribeCluster, DescribeQuorum, elections, reassignments and feature
+// updates.
 
 import { alterPartitionReassignmentsApi } from '../../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
 import { addRaftVoterApi } from '../../../../main/wire/protocol/messages/add-raft-voter.ts';

@@ -1,5 +1,5 @@
-// Generates requests from the protocol schemas and a seed, in any version. Both clusters receive the same requests in
-// the same order.
+// Generates random requests from the protocol schemas and a seed. Both clusters receive the same requests in the same
+// order, apart from the topic ids, which each cluster assigns itself.
 
 import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import { generateRandomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
@@ -102,8 +102,8 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
 const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
 /**
- * Removes duplicate entries and topics without partitions from a random request. Real clients do not send such entries,
- * and Kafka's responses to them depend on its internal data structures.
+ * Makes a random request more like one from a real client. For example, it removes duplicate entries and topics without
+ * partitions, because Kafka's responses to those depend on its internal data structures.
  */
 function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {
@@ -137,7 +137,10 @@ function isImplausibleEntry(row: unknown): boolean {
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }
 
-/** Sets short waits and long timeouts, so that requests finish quickly but do not time out on a busy machine. */
+/**
+ * Sets a short `maxWaitMs`, so that fetches return quickly. Sets a long `timeoutMs`, so that requests do not time out
+ * on a busy machine.
+ */
 function withSafeTimeouts(body: Record<string, unknown>, random: Random): Record<string, unknown> {
   const any = random.below(100);
   return {

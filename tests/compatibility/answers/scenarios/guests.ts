@@ -77,7 +77,10 @@ async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<v
 
 type Topic = { readonly name: string; readonly topicId: string };
 
-/** Returns four topics: two that exist and two that do not. The guest may describe only one of each pair. */
+/**
+ * Creates two topics, and returns them together with two nonexistent ones. The scenario later allows the guest to
+ * describe only `shown` and `missing`.
+ */
 async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   const topics = [
     { name: 'others', topicId: await side.createTopic('others') },

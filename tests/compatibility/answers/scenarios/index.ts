@@ -1,5 +1,5 @@
-// All scenarios, in the order in which they run. A scenario that lists all topics or groups must come early, before
-// other scenarios create more of them.
+// All scripted scenarios. Those that share a cluster setup run in this order. A scenario that lists all topics or
+// groups must come early, before other scenarios create more of them.
 
 import type { RequestScenario } from '../side.ts';
 import { accessScenarios } from './access.ts';

@@ -227,7 +227,7 @@ const sequences: RequestScenario = {
   },
 };
 
-/** Batches with inconsistent contents but a valid checksum. */
+/** Sends batches that have a valid checksum but unusual or inconsistent header fields. */
 const contents: RequestScenario = {
   name: 'Produce: odd batches',
   async run(side) {

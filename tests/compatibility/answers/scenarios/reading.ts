@@ -1,5 +1,5 @@
-// Scenarios for Fetch and its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeProducers and
-// DescribeLogDirs.
+// Scenarios for Fetch and its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeProducers and the log
+// directory APIs.
 
 import { deleteRecordsApi } from '../../../../main/wire/protocol/messages/delete-records.ts';
 import { describeLogDirsApi } from '../../../../main/wire/protocol/messages/describe-log-dirs.ts';

@@ -19,7 +19,7 @@ const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const otherId = 'bWVtYmVyLXR3by1mb3ItYQ';
 const acknowledgement = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const;
 
-/** An offset range with either one acknowledge type for the whole range or one per offset. */
+/** An offset range followed by its acknowledge types. A valid range has either a single type or one type per offset. */
 type Acknowledged = readonly [firstOffset: number, lastOffset: number, ...types: number[]];
 
 const batches = (rows: readonly Acknowledged[]) =>

@@ -1,5 +1,5 @@
-// Scenarios for the visibility of a transaction while it is open and after it commits or aborts: records, end offsets,
-// producers and committed offsets.
+// Scenarios that read records, end offsets, producer state and group offsets while a transaction is open, and again
+// after it commits or aborts.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';

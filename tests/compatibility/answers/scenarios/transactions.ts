@@ -1,4 +1,5 @@
-// Scenarios that send transactional requests while the transaction is empty, ongoing, committed, aborted or unknown.
+// Scenarios that send transactional requests in each transaction state (empty, ongoing, committed and aborted), and for
+// unknown transactional ids.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';

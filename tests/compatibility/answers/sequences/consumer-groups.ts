@@ -196,7 +196,7 @@ class Group {
     });
   }
 
-  /** Sends a heartbeat, records the response, and resolves with whether it was accepted. */
+  /** Sends a heartbeat, records the response, and resolves with true if the response has no error. */
   async #sendHeartbeat(
     member: Member,
     what: string,
@@ -215,7 +215,8 @@ class Group {
     const step = this.#walk.stepName(`${member.name} ${what}`);
     this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
-      // Forget a member whose heartbeat was rejected, since a real client would have to join again.
+      // Stop tracking a member whose heartbeat was rejected, since a real client would have to join again. Callers that
+      // send a deliberately stale heartbeat pass `appliesResponse = false` to prevent this.
       if (appliesResponse && this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
       return false;
     }

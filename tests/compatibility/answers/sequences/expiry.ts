@@ -1,6 +1,6 @@
 // Tests when committed offsets expire, in groups with and without members, for subscribed and unsubscribed topics. Some
-// commits carry their own retention time, as old clients send it. The others use the broker's offset retention, which
-// is one minute here.
+// commits carry their own retention time, like those of old clients. The others use the broker's offset retention,
+// which is one minute here.
 
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { consumerGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -48,8 +48,8 @@ export const offsetExpirySequence = defineSequence(
         for (const name of [read, unread]) {
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
           const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
-          // Use OffsetCommit version 4, the last one with a retention time. Only the KIP-848 group uses version 9,
-          // which its members require.
+          // Use OffsetCommit version 4, the last one with a retention time. The KIP-848 group is the exception, because
+          // its members must use version 9.
           await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),

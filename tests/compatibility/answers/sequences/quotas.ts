@@ -12,8 +12,8 @@ import { defineSequence } from './walk.ts';
 type Entity = readonly (readonly [entityType: string, entityName: string | null])[];
 
 /**
- * The quota entities that match the test client (User:ANONYMOUS, client id `raw`), from most to least specific. The
- * last entry is another user, whose quota must have no effect.
+ * The entities whose quotas the sequence changes. All but the last match the test client (User:ANONYMOUS, client id
+ * `raw`), from most to least specific. The last is another user, whose quota must have no effect.
  */
 const entities: readonly Entity[] = [
   [

@@ -1,5 +1,5 @@
-// Reads a partition as a consumer would, and records each batch's header fields and each record's offset, key and
-// value.
+// Reads a partition's batches and producer state, and saves a summary as a scenario step for comparison between the
+// clusters.
 
 import { describeProducersApi } from '../../../../main/wire/protocol/messages/describe-producers.ts';
 import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';

@@ -72,8 +72,8 @@ class Group {
   async fetch(): Promise<void> {
     const member = this.#walk.pick(this.#members);
     const records = this.#walk.pick([1, 2, 4, 10]);
-    // Only accept records in a ShareFetch, never release them. A released record may or may not be redelivered in the
-    // same response, so the result would not be deterministic.
+    // Use only the ACCEPT acknowledge type in a ShareFetch. A released record may or may not be redelivered in the same
+    // response, so the result would not be deterministic.
     const rows = this.#walk.chance(1, 3) ? this.#pickAcknowledgements(member, [accept]) : [];
     await this.#fetch(
       member,
@@ -94,7 +94,8 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. Seeds that end in 1 use mode 1.
+      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. Use mode 1 if the seed's last digit
+      // is 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0
@@ -138,8 +139,8 @@ class Group {
   }
 
   /**
-   * Picks a range of the member's acquired offsets to acknowledge. Occasionally the range includes an offset that the
-   * member has not acquired.
+   * Picks a range of the member's acquired offsets to acknowledge. Occasionally the range is extended by one offset,
+   * which the member may not have acquired.
    */
   #pickAcknowledgements(member: Member, known = [accept, accept, release, release, reject]): Rows {
     const held = [...new Set(member.held)].sort((a, b) => a - b);

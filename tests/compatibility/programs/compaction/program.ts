@@ -1,6 +1,6 @@
-// Tests compaction with a million updates of 10,000 keys, and kills a broker while its cleaner is working. At every
-// stage, a consumer must find the latest value of each key. Finally kafka-dump-log must be able to read the compacted
-// segments.
+// Tests compaction with a million updates of 10,000 keys, and kills a broker while its cleaner is working. A consumer
+// must find the latest value of each key before and after the kill. Finally, kafka-dump-log must be able to read the
+// compacted segments.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

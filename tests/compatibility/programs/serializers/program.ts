@@ -1,8 +1,9 @@
-// Checks that every client's deserializer reads what every other client's serializer writes, for Avro, JSON Schema and
-// Protobuf with a local registry.
+// Checks that the serializers of different clients can read each other's messages, using a schema registry with Avro,
+// JSON Schema and Protobuf.
 //
-// Each program takes the registry's URL and either `write FORMAT`, which registers the schema and prints the message in
-// hex, or `read FORMAT HEX`, which prints the value as JSON.
+// Each client program takes the registry's URL, followed by one of two commands:
+// - `write FORMAT` registers the schema and prints the message in hex.
+// - `read FORMAT HEX` prints the value as JSON.
 
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,8 +22,8 @@ const versions = {
 };
 
 /**
- * A serializer program and its formats. The kafkajs client is not tested with Protobuf: it omits the message indexes,
- * so no other client can read its output.
+ * A client program and the schema formats that it is tested with. The kafkajs client is not tested with Protobuf: it
+ * omits the message indexes, so no other client can read its output.
  */
 type Serializer = { readonly name: string; readonly formats: readonly string[] } & Command;
 

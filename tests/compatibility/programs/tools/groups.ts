@@ -1,5 +1,5 @@
-// Cases for kafka-consumer-groups (including every reset mode), kafka-groups, kafka-share-groups and the share consumer
-// tools.
+// Cases for the group tools, such as kafka-consumer-groups and kafka-share-groups. The first case writes the records
+// that the others read.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -233,7 +233,7 @@ export function maskCoordinator(text: string): string {
   return text.replaceAll(/127\.0\.0\.1:PORT-\d \(\d\)/g, 'COORDINATOR');
 }
 
-/** Hides the committed offsets of a running member, which depend on timing. */
+/** Hides the offsets and lag of a running member, which depend on timing. */
 function withoutProgress(text: string): string {
   return text.replaceAll(/^(\S+ timed \d) .*?( (?:ID|MEMBER|console-consumer)\S* )/gm, '$1 …$2');
 }

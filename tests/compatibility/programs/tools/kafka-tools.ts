@@ -1,5 +1,5 @@
-// Runs Kafka's command-line tools as the scripts in Kafka's bin/ folder do. `classes` maps each script name to its main
-// class.
+// Runs Kafka's command-line tools as the scripts in Kafka's bin/ folder do. `classes` maps each script's name, without
+// the `kafka-` prefix, to its main class.
 
 import { JvmProcess, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';

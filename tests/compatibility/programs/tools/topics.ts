@@ -1,4 +1,4 @@
-// Cases for kafka-topics, kafka-configs, kafka-console-producer, kafka-console-consumer, kafka-get-offsets and
+// Cases for the topic, config and record tools, such as kafka-topics, kafka-configs, kafka-console-producer and
 // kafka-delete-records.
 
 import { writeFileSync } from 'node:fs';
