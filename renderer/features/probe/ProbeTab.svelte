@@ -13,8 +13,8 @@
 
   const { probes, router } = getPage();
   /**
-   * The id of the probe that was running while this tab was open. Its report opens automatically when the probe runs to
-   * completion.
+   * The id of the probe that was running while this tab was open. Its report opens automatically when it ends, unless
+   * the probe itself could not be carried out (`failure`).
    */
   let watched = $state<string | null>(null);
   $effect(() => {
