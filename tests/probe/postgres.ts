@@ -1,4 +1,4 @@
-// A temporary PostgreSQL server on a free loopback port, with one database for each service.
+// A temporary PostgreSQL server on a free loopback port. Each service that uses PostgreSQL gets its own database.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -34,7 +34,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   if (found === undefined) throw new MissingPrerequisiteError('install PostgreSQL and add its bin directory to PATH');
   const bin = dirname(realpathSync(found));
   const data = mkdtempSync(join(tmpdir(), 'highwater-postgres-'));
-  // If this script runs as root, start PostgreSQL as the account `nobody`, because it refuses to run as root.
+  // PostgreSQL refuses to run as root, so use the account `nobody` if this script runs as root.
   const idOf = async (flag: string): Promise<number> => Number(await runCommand('id', [flag, 'nobody']));
   const user = process.getuid?.() === 0 ? { uid: await idOf('-u'), gid: await idOf('-g') } : null;
   if (user !== null) chownSync(data, user.uid, user.gid);

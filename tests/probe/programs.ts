@@ -14,7 +14,7 @@ const source = (name: string): string => join(programsDirectory, name);
 const bootstrap = '{bootstrap}';
 const java = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
-/** The build function of each program. It builds the program and returns the command that starts it. */
+/** For each program, a function that builds it if necessary and returns the command that starts it. */
 const builders = {
   kafkajs: () => Promise.resolve([process.execPath, source('../../processes/probed-service.mjs'), bootstrap]),
   node: () => Promise.resolve([process.execPath, source('node-service.mjs'), bootstrap]),

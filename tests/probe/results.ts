@@ -4,8 +4,8 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { services, type ProbedService } from './services.ts';
 
 /**
- * The result of a probe or drill command. `error` means that the command reported no result, for example after a usage
- * error or a crash.
+ * The result of a probe or drill command. `broken` means that it found a defect. `error` means that it reported no
+ * result, for example after a usage error or a crash.
  */
 export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
 
@@ -19,7 +19,7 @@ export type CampaignRun = {
    */
   readonly kind: 'probe' | 'drill' | 'fixed-drill';
   readonly isLoaded: boolean;
-  /** The number of this run, starting at 1. */
+  /** The number of this run among the service's runs of the same kind, starting at 1. */
   readonly number: number;
 };
 
@@ -27,7 +27,7 @@ export type RunObservation = {
   readonly verdict: Verdict;
   /** A one-line summary of the result, such as the probe's findings or an error message. */
   readonly detail: string;
-  /** An explanation of why the result is incorrect, or null if it is correct. */
+  /** The reason why the run did not meet the test's expectations, or null if it did. */
   readonly wrong: string | null;
 };
 
@@ -78,7 +78,7 @@ function verdictCells(results: readonly RunResult[]): (string | number)[] {
   ];
 }
 
-/** Formats the totals, a row for each service that has results, and the list of wrong results. */
+/** Formats the results as Markdown, with totals, a row for each probed service, and the unexpected results. */
 export function formatResults(results: readonly RunResult[]): string {
   const resultsOf = (name: string): RunResult[] => results.filter(({ service }) => service === name);
   const totals = [false, true].flatMap((isLoaded) =>

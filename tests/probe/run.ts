@@ -1,6 +1,9 @@
-// `npm run probes` runs `highwater probe` on services that are known to be correct or defective, and checks the
-// verdicts and the saved drills. Every finished run is appended to a results file, so repeating the command resumes an
-// interrupted campaign. docs/reports/probes.md describes the options.
+// `npm run probes` tests `highwater probe`, the command that injects faults to find delivery bugs in a user's service.
+// It probes services that are known to be correct or defective, and checks the verdicts and the saved drills
+// (replayable fault scenarios).
+//
+// Every finished run is appended to a results file, so repeating the command resumes after an interruption.
+// docs/reports/probes.md describes the options.
 
 import { spawn } from 'node:child_process';
 import { setMaxListeners } from 'node:events';
@@ -58,7 +61,7 @@ setMaxListeners(parallel, stopping.signal);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopping.abort());
 
 const prepared = new Map<string, PreparedService>();
-/** The command line of each selected service and of its fixed version, by service name. */
+/** The command line of each selected service and of its corrected version, by service name. */
 const commands = new Map<string, readonly string[]>();
 const servers: { postgres: PostgresServer | null } = { postgres: null };
 
@@ -115,7 +118,10 @@ function listJobs(own: PreparedService): Job[] {
  */
 const busy = new Set<string>();
 
-/** Picks the pending run with the lowest run number, so that even an interrupted campaign covers many services. */
+/**
+ * Picks the next pending run of an idle service. Low run numbers go first, so that many services are covered even if
+ * the script is interrupted.
+ */
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);
   return [...prepared.values()]

@@ -26,14 +26,14 @@ export type ProbedService = {
   /** A pattern that the probe's output must contain. */
   readonly prints?: RegExp;
   /**
-   * The minimum number of probes, which overrides a lower nonzero `--runs`. Use it to probe a service with the data
+   * The minimum number of times to probe this service, unless `--runs` is 0. Use it to probe a service with the data
    * that an earlier probe left behind.
    */
   readonly runsMin?: number;
 };
 
 /**
- * A placeholder for use in a service's environment variables. The campaign replaces it with one free port, which all
+ * A placeholder for use in a service's environment variables. Each probe run replaces it with one free port, which all
  * instances of the service share.
  */
 export const fixedPortPlaceholder = '{fixed port}';

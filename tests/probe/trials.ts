@@ -156,8 +156,8 @@ async function runHighwater(
 }
 
 /**
- * Counts the processes that a run has left behind in `directory`, after giving them time to exit. The pids in `earlier`
- * existed before the run and are ignored. Always returns 0 on systems other than Linux.
+ * Counts the leftover processes whose working directory is `directory`, after giving them time to exit. The pids in
+ * `earlier` existed before the run and are ignored. Always returns 0 on systems other than Linux.
  */
 async function countSurvivors(directory: string, earlier: readonly string[]): Promise<number> {
   const count = (): number => listProcessesIn(directory).filter((pid) => !earlier.includes(pid)).length;

@@ -1,4 +1,4 @@
-// A short fault campaign: random kills, freezes, stops, network cuts and power losses on real brokers under load. `npm
+// Runs a short test with random kills, freezes, stops, network cuts and power losses on real brokers under load. `npm
 // run campaign` runs longer ones.
 
 import { expect, test } from 'vitest';

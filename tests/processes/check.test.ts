@@ -17,7 +17,7 @@ afterAll(() => cluster.down());
 
 const check = (...options: string[]) => runCaptured(run, ['--bootstrap', cluster.ready.bootstrap, ...options]);
 
-test('check prints its findings and saves a report, and findings cause exit code 1 only with --fail-on', async () => {
+test('check prints and saves its findings, and fails on them only with --fail-on', async () => {
   const path = join(cluster.ready.dataDir, 'check.html');
   const { code, stdout } = await check('--report', path);
   expect(code).toBe(0);

@@ -35,7 +35,7 @@ function directory(): string {
   return temporary.path;
 }
 
-test('up --json prints one line when ready and stops on SIGTERM, and the next start keeps the data', async () => {
+test('up --json prints its ready line, stops on SIGTERM, and keeps the data for the next start', async () => {
   const data = directory();
   const cluster = await up('--data', data);
   expect(cluster.ready).toMatchObject({
@@ -103,7 +103,7 @@ test('a cluster keeps its number of log directories on restart and refuses a low
   expect(await resumed.down()).toBe(0);
 });
 
-test('a directory in use is refused, naming the process that holds it', async () => {
+test('up refuses a data directory that is in use, and names the process that holds the lock', async () => {
   const data = directory();
   const cluster = await up('--data', data, '--brokers', '1');
   const second = await runHighwaterCli('up', '--json', '--data', data);
@@ -112,7 +112,7 @@ test('a directory in use is refused, naming the process that holds it', async ()
   expect(second.stderr).toContain('--data');
 });
 
-test('a killed supervisor leaves no brokers behind, and its directory can be taken over', async () => {
+test('brokers exit when the supervisor is killed, and the data directory can be used again', async () => {
   const data = directory();
   const cluster = await up('--data', data);
   await cluster.end('SIGKILL');
@@ -187,7 +187,7 @@ test('status output larger than the pipe buffer is not truncated', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ state: 'ready' });
 });
 
-test('reports a broker that exits unexpectedly', async () => {
+test('up reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
   process.kill(present(cluster.ready.brokers[1], 'broker 2').pid, 'SIGKILL');
   await eventually('it is reported', () => cluster.output.includes('broker 2 exited unexpectedly on SIGKILL'));
@@ -219,7 +219,7 @@ test('up refuses a log directory that has another cluster id, names both ids, an
   expect(readFileSync(meta, 'utf8')).toBe(foreign);
 });
 
-test('a path that is not a directory is refused', async () => {
+test('up and certs refuse a directory path that points to a file', async () => {
   const data = directory();
   mkdirSync(data, { recursive: true });
   writeFileSync(join(data, 'file'), 'x');
@@ -302,7 +302,7 @@ test.each([
   },
 );
 
-test('a client can send requests and subscribe through the control port, and does not keep the cluster from shutting down', async () => {
+test('a control port client can send requests and subscribe, and does not block the shutdown', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');
   const { request, subscribe, closed } = await connectToRunningCluster(cluster.ready.dataDir);
   const created = new Promise((resolve) =>

@@ -95,7 +95,7 @@ afterAll(async () => {
   scratch.remove();
 });
 
-test('a clone has its source’s structure, schemas and masked records, and none of the source’s secrets', async () => {
+test('a clone has the source’s topics, schemas and masked records, but no secrets', async () => {
   const dataDir = inScratch('clone');
   const records = ['--records', '3', '--mask', 'people:value.contact.email', '--secret-file', inScratch('secret')];
   const cloned = await runHighwaterCli('clone', ...asReader, '--to', dataDir, ...records, '--yes');
@@ -129,7 +129,7 @@ test('clone never overwrites an existing directory or file, and requires confirm
   expect(existsSync(inScratch('new'))).toBe(false);
 });
 
-test('a clone that was killed while copying refuses to start, and running the clone command again completes it @extended', async () => {
+test('an interrupted clone cannot be started until the clone command is run again to complete it @extended', async () => {
   const dataDir = inScratch('killed');
   const args = ['clone', ...asReader, '--to', dataDir, '--topics', 'wide', '--records', 'all', '--yes'];
   const child = spawn(process.execPath, [cliPath, ...args, '--rate', '0.005'], { stdio: 'ignore' });

@@ -183,7 +183,7 @@ test('a coordinator that resumes after a freeze returns no stale offset', async 
     expect(await group.fetchFrom(old, false)).toBe(group.acknowledged);
     await cluster.broker('pause', victim);
     for (let count = 0; count < 5; count++) await group.commit();
-    // Send the request while the broker is frozen, so that it is the first thing the broker handles on resuming.
+    // Send the request while the broker is frozen, so that it is already waiting when the broker resumes.
     const response = group.fetchFrom(old, round % 2 === 0);
     await cluster.broker('resume', victim);
     await response;

@@ -47,7 +47,7 @@ const hourMs = 3_600_000;
 const startMs = Date.now() - 3 * hourMs;
 const masking = { rules: { mode: 'only', paths: ['email'] }, secret: 'a secret for tests' } as const;
 
-/** Creates the topic in both clusters. Record `index` goes to partition `index % 2`. */
+/** Creates the topic in both clusters, and writes the values to the source, alternating between its two partitions. */
 async function seed(topic: string, values: readonly (string | Uint8Array)[], configs = {}): Promise<void> {
   await source('topic.create', { topic, partitions: 2, configs: {} });
   await target('topic.create', { topic, partitions: 2, configs });
@@ -118,7 +118,7 @@ test('copies the newest committed records unchanged, translates group offsets, a
   expect(Object.fromEntries(own.map(({ name, value }) => [name, value]))).toEqual({ ...configs, 'retention.ms': '-1' });
 });
 
-test('copies only the records that match a start time and a filter, masks them, and counts those it cannot mask', async () => {
+test('a copy filters by start time and expression, masks the records, and counts the records that cannot be masked', async () => {
   await seed('filtered', [...orders(10), '{"id":10,"email":"broken@example.com']);
   const slice = { count: null, sinceMs: startMs + 4, expression: 'key != "k5" && key != "broken@example.com"' };
   const options = optionsFor('filtered', { slice, masking });

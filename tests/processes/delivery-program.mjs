@@ -4,7 +4,9 @@
 // After an unrecoverable client error, it exits with code 1 and the test restarts it. This is safe for exactly-once
 // copying: the new process fences the old producer and resumes from the committed offsets.
 //
-// Usage: delivery-program.mjs BOOTSTRAP SEMANTICS INPUT OUTPUT COUNT DIE_AT|-1
+// Usage: delivery-program.mjs BOOTSTRAP SEMANTICS INPUT OUTPUT COUNT DIE_AT
+//
+// Pass -1 as DIE_AT to run without a crash.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
@@ -17,8 +19,8 @@ function giveUp(error) {
   process.exit(1);
 }
 
-// When a connection breaks, kafkajs can reject a promise before it has attached a handler. Ignore such rejections,
-// which would otherwise end the program.
+// When a connection breaks, kafkajs can reject a promise before attaching a handler, which would end the program.
+// Ignore unhandled rejections for that reason.
 process.on('unhandledRejection', () => undefined);
 
 const [, , bootstrap = '', semantics = '', input = '', output = '', count = '0', dieAt = '-1'] = process.argv;

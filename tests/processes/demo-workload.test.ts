@@ -32,7 +32,7 @@ test('the demo does not write to a user’s topic named orders', async () => {
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('the demo reuses its own topic and group, but picks other names if a user’s group has taken its group id', async () => {
+test('the demo reuses its topic and group, but picks other names if a user’s group has the same id', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -59,7 +59,7 @@ test('a workload that is stopped while starting joins no group', async () => {
   expect((await admin.listGroups()).groups).toEqual([]);
 });
 
-test('the demo resumes writing while the former leader of all its partitions is still cut off from the controller', async () => {
+test('the demo resumes writing while the former partition leader is still cut off from the controller', async () => {
   const engine = await start({ brokers: 3 });
   const { handlers } = engine.api();
   const workload = () => engine.view().workload;

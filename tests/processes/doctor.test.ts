@@ -1,5 +1,5 @@
-// Tests `highwater doctor` against a separate cluster: every SASL mechanism, a wrong password, a client without
-// credentials, and a network cut.
+// Tests `highwater doctor` on a real cluster: PLAIN and SCRAM logins, a wrong password, a client without credentials,
+// and a network cut.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ function login(file: string, ...more: string[]): string[] {
   return [...secured, '--user', 'alice', '--password-file', join(directory, file), ...more];
 }
 
-test('every SASL mechanism passes all stages, and the password is never printed', async () => {
+test('doctor passes with PLAIN and both SCRAM mechanisms, and never prints the password', async () => {
   for (const mechanism of ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512']) {
     const { code, report, text } = await doctor(...login('right', '--mechanism', mechanism));
     expect(code).toBe(0);
@@ -45,7 +45,7 @@ test('every SASL mechanism passes all stages, and the password is never printed'
   }
 });
 
-test('a wrong password fails the SASL stage and no other', async () => {
+test('with a wrong password, only the SASL step of doctor fails', async () => {
   const { code, report } = await doctor(...login('wrong'));
   expect(code).toBe(1);
   expect(report.steps.at(-1)).toMatchObject({ stage: 'sasl', outcome: 'failed' });
@@ -60,7 +60,7 @@ test('doctor lists the listener’s SASL mechanisms in its advice to a client wi
   expect(report.steps.at(-1)?.advice).toContain('SCRAM-SHA-512');
 });
 
-test('doctor fails at the TCP or ApiVersions stage, with advice, if the broker is cut off from clients', async () => {
+test('doctor fails at the TCP or ApiVersions step, with advice, if the broker is cut off from clients', async () => {
   const [first] = cluster.ready.brokers;
   await runHighwaterCli('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
   const { code, report } = await doctor('--bootstrap', `127.0.0.1:${first?.port ?? 0}`, '--timeout', '500');

@@ -1,5 +1,6 @@
-// Tests drills on real processes. The record counts in a drill's verdict must match what kafkajs reads. `highwater
-// drill` must print the verdict, write its reports, and exit with code 1 if an expectation fails.
+// Tests drills (scripted fault scenarios) on real processes. The record counts in a drill's verdict must match what
+// kafkajs reads. `highwater drill` must print the verdict, write its reports, and exit with code 1 if an expectation
+// fails.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,7 +38,7 @@ function directory(): string {
   return temporary.path;
 }
 
-test('acks=1 loses records and acks=all does not, as an independent count confirms', async () => {
+test('the drill verdict and kafkajs agree that acks=1 loses records and acks=all does not', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -262,7 +263,7 @@ test('the user’s program is stopped even if the drill fails after its last ste
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a drill refuses to replace a topic whose leader is down, because the topic may hold records', async () => {
+test('a drill refuses to replace a topic when a partition leader is down, because the topic may hold records', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
@@ -285,7 +286,7 @@ test('a drill refuses to replace a topic whose leader is down, because the topic
   expect((await readAllRecords(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
 });
 
-test('on a user’s cluster, a drill replaces only topics that drills created', async () => {
+test('a drill replaces a topic left by an earlier drill, but not a topic with a user’s records', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
   const engine = await Engine.prepare({ ...place, firstTopics: { topics: [{ name: 'drill-payments' }] } });
   cleanUps.push(() => engine.stop());
@@ -318,7 +319,7 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
 
 test.each([
   ['', []],
-  // Highwater 0.1.0 did not record which topics its drills created. An empty drill topic from that version could be the
+  // Highwater 0.1.0 did not record which topics its drills created. An empty topic left by that version could be the
   // user's, so it is kept.
   [', which was Highwater 0.1.0', ['drill-unused']],
 ])('a drill removes only the topics and groups that drills created in the previous app session%s', async (_, left) => {
@@ -417,7 +418,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   expect(await fetchProducerQuota(client, 'shop')).toBe(900_000);
 });
 
-test('if the app is killed during a drill, the next start reverts the drill’s quota changes but not the user’s', async () => {
+test('after the app is killed during a drill, the next start reverts only the quotas that the drill set', async () => {
   const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
   const started = async () => {
     const cluster = await TestCluster.up(...args);

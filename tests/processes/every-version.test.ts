@@ -1,5 +1,5 @@
-// Checks that the broker responds to every API and version that ApiVersions advertises. The test sends an empty request
-// and, for some APIs, also a request for an existing topic. The broker must not close the connection.
+// Checks that the broker responds to the APIs and versions that ApiVersions advertises, instead of closing the
+// connection. Most APIs get an empty request, and some get a request for an existing topic.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -115,7 +115,7 @@ const topicRequestBuilders: ReadonlyMap<number, Bodies> = new Map<number, Bodies
   ],
 ]);
 
-test('every advertised API responds in every advertised version', async () => {
+test('the broker responds to the advertised versions of its APIs', async () => {
   const first = await RawClient.connect(address);
   const { apiKeys } = await first.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
   first.close();

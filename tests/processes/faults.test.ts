@@ -53,7 +53,7 @@ async function produce(address: string, text: string, acks: number, timeoutMs = 
 const values = async (of: TestCluster): Promise<string[]> =>
   (await readAllRecords(createKafkaJsClient(of.ready.bootstrap), topic)).map((record) => record.value);
 
-test('an isolated leader acknowledges no writes, is replaced, and later truncates its log', async () => {
+test('an isolated leader acknowledges no acks=all write, is replaced, and later truncates its log', async () => {
   const { cluster, leader } = await up();
   const address = cluster.brokerAddresses[leader - 1] ?? '';
   expect(await fault(cluster, 'add', 'cut', '--broker', String(leader))).toContain(

@@ -1,5 +1,5 @@
-// Adds and removes brokers while a producer writes. New brokers must receive replicas, removed ones must keep none, and
-// no acknowledged record may be lost, duplicated or reordered.
+// Adds and removes brokers while a producer writes. Replicas must move to a new broker and off a removed one. No
+// acknowledged record may be lost, duplicated or reordered.
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -119,7 +119,7 @@ test('a failed broker removal restores the user’s cordoned.log.dirs', async ()
   await admin.disconnect();
 });
 
-test('a broker gets no new replicas while it is being removed, and a later broker with the same id is not cordoned', async () => {
+test('a broker gets no new replicas during its removal, and a later broker with the same id is not cordoned', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -1,5 +1,5 @@
 // Tests a leader that is frozen while another leader is elected. When it resumes, it still believes that it leads. It
-// must not acknowledge any record, and it must truncate the records that only it has appended.
+// must not acknowledge an acks=all write, and it must truncate the records that only it has appended.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -30,7 +30,7 @@ function produce(client: RawClient, text: string, acks: number): Promise<number>
     .then((answer) => answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1);
 }
 
-test('a frozen leader that resumes after an election acknowledges nothing', async () => {
+test('a frozen leader that resumes after an election does not acknowledge a pending acks=all write', async () => {
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   await admin.ask(createTopicsApi, 7, {
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3 }],
@@ -45,7 +45,7 @@ test('a frozen leader that resumes after an election acknowledges nothing', asyn
   expect(await produce(client, 'before', -1)).toBe(0);
 
   await cluster.broker('pause', oldLeader);
-  // The request waits in the frozen broker's socket, so the broker sees it before it learns of the election.
+  // The request waits in the frozen broker's socket, so the broker can handle it before learning of the election.
   const stale = produce(client, 'stale', -1).catch(() => -1);
   const after = of(
     await cluster.until(

@@ -42,7 +42,7 @@ async function fault(of: TestCluster, ...args: string[]): Promise<string> {
   return result.stdout;
 }
 
-test('a follower whose Fetch is held leaves the ISR and rejoins once it is released', async () => {
+test('a follower leaves the ISR while its Fetch request is held, and rejoins after the release', async () => {
   const cluster = await up(3);
   const { partitions } = await cluster.until('the status shows the leader', (status) =>
     status.partitions.some((each) => each.topic === topic && each.leader > 0),
@@ -52,8 +52,8 @@ test('a follower whose Fetch is held leaves the ISR and rejoins once it is relea
   const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
   await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');
   await cluster.until('its Fetch is held', isHeld);
-  // Write a record that the follower cannot fetch. As in Kafka, a follower stays in the ISR for as long as it is caught
-  // up.
+  // Write a record that the follower cannot fetch. Without it, the follower would remain caught up and stay in the ISR,
+  // as in Kafka.
   const client = await RawClient.connect(cluster.brokerAddresses[leader - 1] ?? '');
   await ask(client, 'news', 1);
   client.close();
@@ -63,7 +63,7 @@ test('a follower whose Fetch is held leaves the ISR and rejoins once it is relea
   await cluster.until('it is in sync again', (status) => isr(status).length === 3);
 });
 
-test('a held Produce is appended on release even if its sender disconnected, and a dropped one is not', async () => {
+test('a held Produce request is appended if released, even after its sender disconnects, but not if dropped', async () => {
   const cluster = await up(1);
   const hold = async (value: string): Promise<{ client: RawClient; answer: Promise<unknown> }> => {
     await fault(cluster, 'add', 'hold', '--broker', '1', '--peer', 'clients', '--api', 'Produce', '--ms', '60000');

@@ -24,7 +24,7 @@ const incidentFile = (name: string) =>
     'utf8',
   );
 
-test('an incident that cuts a broker off from clients hides the fault until the incident is closed', async () => {
+test('an incident hides its cause, a broker cut off from clients, until the incident is closed', async () => {
   const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');
@@ -52,7 +52,7 @@ test('an incident that cuts a broker off from clients hides the fault until the 
   expect(JSON.stringify(reported)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
   expect(await handlers['fault.clearAll']({})).toEqual({ cleared: 0 });
 
-  // All brokers look healthy. The only symptom is a partition that receives no records.
+  // All brokers look healthy. In the cluster view, the symptom is a partition that receives no records.
   expect(view.brokers.map(({ process, registration }) => [process, registration])).toEqual(
     view.brokers.map(() => ['running', 'active']),
   );
@@ -85,7 +85,7 @@ test('an incident that cuts a broker off from clients hides the fault until the 
   expect(after.view.events.some(({ entry }) => entry.kind === 'fault.added')).toBe(true);
 }, 180_000);
 
-test('drill incident reads commands from stdin and reveals the cause at the end @extended', async () => {
+test('the "drill incident" command reads commands from stdin and reveals the cause at the end @extended', async () => {
   const desk = spawn(process.execPath, [cliPath, 'drill', 'incident', 'incident-broker-gone', '--seed', '3']);
   const ended = new Promise<number | null>((resolve) => desk.on('exit', resolve));
   cleanUps.push(() => desk.kill('SIGKILL'));

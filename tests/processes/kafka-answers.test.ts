@@ -1,6 +1,6 @@
 // Compares thousands of responses with those recorded from Apache Kafka 4.3.1: error codes and messages, the order of
-// validation, defaults, and which requests close the connection. The scenarios and the recording are in
-// tests/compatibility/answers.
+// validation, defaults, and which requests close the connection. Known differences are ignored. The scenarios and the
+// recording are in tests/compatibility/answers.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';

@@ -1,5 +1,5 @@
-// Tests a cluster on a shared machine. With the plaintext port closed, only authenticated clients reach the cluster,
-// and another OS account cannot access the app, its files or its secrets.
+// Tests a cluster on a shared machine, started with `--plaintext closed`. Only authenticated clients can reach the
+// cluster, and another OS account cannot access the app, its files or its secrets.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -73,7 +73,7 @@ test('the workload, commands and broker restarts work with the plaintext port cl
 
 // Only Linux lists its listening sockets in /proc.
 if (existsSync('/proc/net/tcp')) {
-  test('listens only on the loopback address', () => {
+  test('the brokers’ client ports and the UI listen only on the loopback address', () => {
     const { securedBootstrap, uiUrl } = cluster.ready;
     const ours = [...(securedBootstrap ?? '').split(','), new URL(uiUrl ?? '').host].map((place) =>
       Number(place.split(':')[1]),

@@ -71,7 +71,7 @@ test('a refused start, or a start after a crash, leaves the project’s files un
   expect(contents()).toEqual(files);
 });
 
-test('a directory created by an ephemeral run is removed unless the user added files to it', async () => {
+test('a data directory created by up --ephemeral is removed unless it contains user files', async () => {
   const path = join(project.path, 'made');
   await (await TestCluster.up('--ephemeral', '--data', path, ...one)).down();
   expect(existsSync(path)).toBe(false);
@@ -100,7 +100,7 @@ test('up --ephemeral never deletes a cluster that already existed in the data di
   await resumed.down();
 });
 
-test('the text output of up states whether the data directory will be deleted', async () => {
+test('the up command prints whether the data directory will be deleted', async () => {
   const start = async (): Promise<string> => {
     const child = spawn(process.execPath, [
       cliPath,

@@ -34,7 +34,7 @@ async function probe(
   return { ...(JSON.parse(stdout) as ProbeReport), code };
 }
 
-test('finds that committing before writing loses a record in a crash, and saves the case as a drill', async () => {
+test('the probe finds the record loss caused by committing before writing, and saves a drill that reproduces the loss', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const found = join(directory, 'found.yaml');
   const only = 'killed after it committed';
@@ -63,7 +63,7 @@ test('a program that writes before committing passes the at-least-once probe and
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('the probe detects lost side effects outside Kafka from the ids that the --check command prints @extended', async () => {
+test('the probe uses the --check command to detect lost side effects outside Kafka @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {

@@ -45,7 +45,7 @@ users: { alice: secret }
 acls: [{ principal: 'User:alice', topic: orders, operations: [Read] }]
 `;
 
-test('a restart applies a changed project file, warns about changes that it cannot apply, and completes the interrupted seeding', async () => {
+test('a restart applies a changed project file, warns about unsupported changes, and finishes writing the seed records', async () => {
   write('order.avsc', '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}');
   write('orders.jsonl', '{"id":1}\n{"id":2}\n');
   const first = await up(project);

@@ -44,7 +44,7 @@ function startCheck(...args: string[]) {
 }
 
 test(
-  '--rehearse reproduces the predicted outage on a clone, and --with-fix shows that the suggested fix prevents it',
+  '--rehearse reproduces the predicted outage on a clone, and --with-fix shows that the suggested change prevents the outage',
   async () => {
     const before = await source.status();
     const check = startCheck('--without', 'broker:2', '--rehearse', '--with-fix', '--json');

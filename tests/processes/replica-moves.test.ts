@@ -94,7 +94,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('a reassignment in progress is not shown as missing replicas, and can be cancelled for one partition', async () => {
+test('a reassignment in progress does not change the displayed replication factor, and can be cancelled', async () => {
   for (let batch = 0; batch < 3; batch++) await write('orders', 9, 100_000);
   const move = { topic: 'orders', partition: 0, replicas: [1, 3] };
   expect(await callEndpoint('partitions.move', { moves: [move], bytesPerSecond: 1000 })).toEqual({
@@ -121,7 +121,7 @@ test('a reassignment in progress is not shown as missing replicas, and can be ca
   }
 });
 
-test('when a reassignment finishes, its throttle is removed but a throttle set by another tool is kept', async () => {
+test('a finished reassignment removes its own throttle and keeps a throttle set by another tool', async () => {
   // Set the throttle configs that kafka-reassign-partitions leaves behind until it is run with --verify.
   const listed = Object.fromEntries(replicaConfigs.map((name) => [name, '0:1,0:2']));
   await callEndpoint('topic.alterConfigs', { topic: 'payments', set: listed, unset: [], validateOnly: false });

@@ -77,7 +77,7 @@ test('on a secured cluster, the registry requires the same credentials and certi
   const careful = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...secured);
   try {
     const { dataDir, schemaRegistryUrl, securedSchemaRegistryUrl } = careful.ready;
-    // With the plaintext port closed, the secured URL is the only one.
+    // With the plaintext port closed, both fields hold the secured URL.
     expect(schemaRegistryUrl).toBe(securedSchemaRegistryUrl);
     const file = (name: string) => readFileSync(join(dataDir, 'highwater', 'tls', name), 'utf8');
     const own = { key: file('client-client.pem'), cert: file('client-client.pem') };

@@ -1,4 +1,4 @@
-// Tests SASL PLAIN and SCRAM with kafkajs, using correct and wrong passwords, before and after a broker is killed.
+// Tests SASL PLAIN and SCRAM with kafkajs, including wrong passwords and a broker restart.
 
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -34,7 +34,7 @@ function securedKafka(sasl: SASLOptions | undefined, retries = 100): Kafka {
 const mechanisms = ['plain', 'scram-sha-256', 'scram-sha-512'] as const;
 const logins = mechanisms.map((mechanism) => ({ mechanism, username: 'alice', password }) as SASLOptions);
 
-test('produces with every mechanism, including across a broker restart', async () => {
+test('a client can produce with PLAIN and SCRAM, and continues after a broker restart', async () => {
   const written: string[] = [];
   for (const login of logins) {
     const producer = await connectDurableProducer(securedKafka(login));

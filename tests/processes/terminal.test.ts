@@ -1,5 +1,5 @@
-// Tests the CLI's client commands, such as `produce` and `consume`, on a real cluster. The commands run inside the
-// test's process, unless the test needs a real pipe.
+// Tests the CLI's client commands, such as `produce` and `consume`, on a real cluster. Most commands run inside the
+// test's process.
 
 import { isAscii } from 'node:buffer';
 import { spawn } from 'node:child_process';
@@ -151,7 +151,7 @@ test('consume exits when a partition ends in a transaction marker, and --last co
   expect(await values('ledger --uncommitted')).toBe('a b aborted');
 });
 
-test('produce writes input as it arrives, and consume --follow prints it', async () => {
+test('produce writes each input line immediately, and consume --follow prints the new records', async () => {
   await output('topic create live --partitions 1');
   const input = new PassThrough();
   let printed = '';

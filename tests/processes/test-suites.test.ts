@@ -63,7 +63,7 @@ test('--with-stdin stops the cluster when stdin closes, and requires stdin to be
   });
 });
 
-test('starting a cluster removes the directory of a killed ephemeral cluster, but not that of a running one', async () => {
+test('starting a cluster removes the directories of killed ephemeral clusters, and keeps those of running clusters', async () => {
   const killed = await TestCluster.up('--ephemeral', '--brokers', '1');
   await killed.end('SIGKILL');
   expect(existsSync(killed.ready.dataDir)).toBe(true);

@@ -33,7 +33,7 @@ function endMsAt(address: string): Promise<number> {
   });
 }
 
-test('an overwritten certificate is reloaded when its keystore location is set again', async () => {
+test('the broker reloads an overwritten certificate when the keystore location is set again', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', ...mayChange);
   const { bootstrap, securedBootstrap, dataDir } = cluster.ready;
   const address = securedBootstrap ?? '';

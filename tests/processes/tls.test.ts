@@ -50,7 +50,7 @@ describe('a TLS listener that requests client certificates', () => {
     await cluster.down();
   });
 
-  test('an ACL for the certificate’s subject authorizes its client, including after a broker restart', async () => {
+  test('an ACL for a certificate’s subject authorizes the client, even after a broker restart', async () => {
     const refused = await connectDurableProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
       .then(
         (producer) => producer.send({ topic, messages: [{ value: 'no' }] }),
@@ -92,7 +92,7 @@ describe('a TLS listener that requests client certificates', () => {
     expect(brokers.map(({ host, port }) => `${host}:${port}`).sort()).toEqual(secured);
   });
 
-  test('a client with another CA rejects the broker, and a plaintext client is disconnected', async () => {
+  test('a client that trusts only another CA rejects the broker, and a plaintext client is disconnected', async () => {
     const now = Date.now();
     const other = await createAuthority('CN=Other', { startsMs: now - dayMs, endsMs: now + dayMs });
     const deceived = tlsKafka(cluster, { ca: other.certificate }, undefined, 0).admin();
@@ -151,7 +151,7 @@ describe('generated TLS certificates', () => {
 
   afterAll(() => home.remove());
 
-  test('the certs command adds client certificates to an existing CA, and replaces the CA only with --force', async () => {
+  test('the certs command issues client certificates from the existing CA, and replaces the CA only with --force', async () => {
     expect(await command('--host', 'kafka.example', '--client', 'alice')).toMatchObject({ code: 0 });
     const authority = readFileSync(join(directory, 'ca.pem'), 'utf8');
     const { hosts } = readCertificate(readFileSync(join(directory, 'broker.pem'), 'utf8'));

@@ -76,7 +76,7 @@ test('an export decodes records of every schema version', async () => {
   await expectOffsets('evolved', 'value.city == "Oslo"', [7, 107, 207, 307, 407, 507]);
 });
 
-test('a filter sees proto3 fields that have their default value', async () => {
+test('a filter matches proto3 fields that have their default value', async () => {
   const proto = `syntax = "proto3"; package shop;
     message Seat { enum State { FREE = 0; BOOKED = 1; } string id = 1; bool occupied = 2; int32 stock = 3; State state = 4; }`;
   const write = await readers.register('seats-value', 'PROTOBUF', proto);
@@ -150,7 +150,7 @@ test('an 8-byte integer key that starts like a schema id header is still read as
   expect(mcp.records[0]).toMatchObject({ key: '16908897', keyGuess: expect.stringContaining('read as a long') });
 });
 
-test('a search reports binary values that it cannot decode', async () => {
+test('a search reports binary values that cannot be decoded', async () => {
   await readers.createTopic('bare', [{ value: hex('0206416e6e00') }]);
   const { mcp } = await expectOffsets('bare', 'value.name == "Ann"', []);
   expect(mcp.undecoded).toEqual({

@@ -49,7 +49,7 @@ test('a filter compares Protobuf durations numerically, not as text', async () =
   expect(found.mcp.records[0]?.value).toBe('{"d":"100s","vip":true,"legs":[{"hops":2}]}');
 });
 
-test('a field column shows the proto3 default value for a field that is not on the wire', async () => {
+test('a field column shows the proto3 default for an omitted field, unless the field is optional', async () => {
   const { feed } = await readers.page('calls', '');
   const column = (...steps: string[]): string[] =>
     feed.messages

@@ -1,6 +1,6 @@
-// Tests the stage (the animated cluster diagram) against the event journals of recorded drill runs, both as a replay
-// and as a live view. The files in recorded-runs/ are older than the stage, so these tests also verify that old runs
-// still open.
+// Tests the animated cluster diagram (called the stage in the code) against the event journals of recorded drill runs,
+// both as a replay and as a live view. The files in recorded-runs/ predate the diagram, so these tests also verify that
+// old runs still open.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -71,7 +71,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
     const events = inOrder(run);
     const replay = new StageReplay(run);
 
-    test('in a replay, matches the journal at each event and 1 ms before it', () => {
+    test('matches the journal in a replay, at each event and 1 ms earlier', () => {
       for (const { atMs } of events.filter((event) => event.atMs > 0)) {
         for (const time of [atMs - 1, atMs]) {
           const expected = journalState(events.filter((event) => event.atMs <= time));
@@ -81,7 +81,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
     });
 
-    test('in the live view, matches the journal at each event', () => {
+    test('matches the journal in the live view, at each event', () => {
       const live = new LiveStage();
       let model = buildClusterModel(run.snapshot);
       const samples = run.deltas.map(({ delta }) => delta);
@@ -150,7 +150,7 @@ test('captions say "nothing is lost" only if the drill could read the logs back'
   expect(captionsOf(run).join()).toContain('nothing is lost');
 });
 
-test('the diagram shows an isolated leader being fenced, and the producer sending to it until it finds the new leader', () => {
+test('the diagram shows an isolated leader being fenced, and the producer later switching to the new leader', () => {
   const replay = new StageReplay(load('minority-partition'));
   const at = (atMs: number) => replay.at(atMs, topic);
   const targets = (atMs: number) =>
@@ -180,7 +180,7 @@ test('the HTML report allows only its own script to run, and escapes HTML in the
 });
 
 test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
-  'in the drill %s, a producer’s link is shown as open once the caption says that it writes again',
+  'in the drill %s, a producer’s link is shown as open once the caption reports resumed writes',
   (drill) => {
     const run = load(drill);
     const replay = new StageReplay(run);
@@ -217,7 +217,7 @@ test('the link between two voters has the label "vote" only briefly after an ele
   expect([label(1596), label(2600)]).toEqual(['vote', null]);
 });
 
-test('the caption of a killed broker reports whether it was the active controller', () => {
+test('the caption for a killed broker states whether that broker was the active controller', () => {
   const killCaptions = (drill: string): string[] => {
     const run = load(drill);
     const replay = new StageReplay(run);

@@ -1,5 +1,4 @@
-// Fills the cluster for the screenshots. Besides the demo workload it adds a transactional topic, a compacted topic, a
-// lagging group and a share group.
+// Fills the clusters for the screenshots with sample content, such as topics, groups, transactions, users and ACLs.
 
 import { CompressionTypes, type Consumer, type Kafka } from 'kafkajs';
 import type { AclView, QuotaEntityView, QuotaKey } from '../../main/contract/endpoints/access.ts';

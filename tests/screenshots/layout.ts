@@ -1,5 +1,6 @@
-// `npm run layout` opens every screen on a real cluster, in both themes at 1280x720 and 1440x900. It prints the text
-// that is clipped, and writes contact sheets with one row per screen. Requires `npm run build` and Chromium.
+// `npm run layout` opens the app's screens on a real cluster, in both themes at 1280x720 and 1440x900. It prints the
+// text that is clipped, and writes overview images with one row of screenshots per screen. Requires `npm run build` and
+// Chromium.
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/layout)
@@ -113,7 +114,7 @@ try {
   await cluster.down();
 }
 
-/** Prints the screen's clipped text, and returns its row of the contact sheet as HTML. */
+/** Takes the screen's screenshots and prints its clipped text. Returns its row of the overview image as HTML. */
 async function inspect(page: Page, { name, address, act }: Screen): Promise<string> {
   console.log(name);
   await navigateToHash(page, `#/${address}`);

@@ -114,7 +114,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'requests',
     show: async (page) => {
       await navigateToHash(page, '#/requests');
-      // Pause the request list, which scrolls until the pointer is over it. Use `mouse.move`, because Playwright's
+      // Move the pointer over the request list to stop it from scrolling. Use `mouse.move`, because Playwright's
       // `hover` and `click` would first wait for the row to stop moving.
       const list = await page.getByRole('grid', { name: 'Requests, newest first' }).boundingBox();
       await page.mouse.move((list?.x ?? 0) + 200, (list?.y ?? 0) + 200);

@@ -1,5 +1,5 @@
-// Shrinks a screenshot for the repository by reducing it to a palette of 256 colors, which is enough for a flat UI. It
-// reads only the PNGs that Chromium writes: 8 bits per channel, RGB or RGBA, not interlaced.
+// Shrinks screenshots and joins them into animations. Images are reduced to a palette of 256 colors, which is enough
+// for a flat UI. Only the PNGs that Chromium writes can be read: 8 bits per channel, RGB or RGBA, not interlaced.
 
 import { crc32, deflateSync, inflateSync } from 'node:zlib';
 
@@ -136,7 +136,7 @@ function predicted(filter: number | undefined, left: number, up: number, corner:
 
 type Colour = readonly [number, number, number];
 
-/** Picks the most frequent colors as the palette and maps every other color to its nearest entry. */
+/** Builds a palette, starting with the most frequent colors, and maps every color to a close entry. */
 function choosePalette(rgb: Uint8Array, entriesMax = coloursMax): { colours: Colour[]; nearest: Map<number, number> } {
   const counts = new Map<number, number>();
   for (let at = 0; at < rgb.length; at += 3) {

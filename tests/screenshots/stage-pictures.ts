@@ -2,9 +2,10 @@
 // it writes the README's animation, docs/images/stage.png. Requires `npm run build` and Chromium (see
 // tests/support/chromium.ts).
 //
-// Options:
-// - `--sequences DIR`: write up to eight screenshots per failover drill to DIR/A, DIR/B and so on, instead of the
-//   animation. The drills are unnamed, so that a reader can judge whether the diagram explains itself.
+// `--sequences DIR` replaces the animation with up to eight screenshots per failover drill, in DIR/A, DIR/B and so on.
+// The drill names are left out, so that a reader can judge whether the diagram explains itself.
+//
+// Other options:
 // - `--runs DIR`: where drill runs are cached (default test-results/stage-runs)
 // - `--theme dark|light` (default dark)
 
@@ -28,7 +29,7 @@ const stillsMax = 8;
 const animationPath = 'docs/images/stage.png';
 const animationBytesMax = 3_000_000;
 /**
- * The animation takes one frame per 50 ms of the drill run. Each frame is shown for 100 ms, so it plays at half speed.
+ * The animation takes one frame per 50 ms of the drill run. A frame is normally shown for 100 ms, which is half speed.
  */
 const runMsPerFrame = 50;
 const frameMs = 100;

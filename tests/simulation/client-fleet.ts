@@ -43,7 +43,7 @@ export type ClientFleetOptions = {
   readonly sideTopics: readonly string[];
   /** Returns the highest epoch that any node of the metadata quorum has reported. */
   readonly quorumEpoch: () => number;
-  /** Called when a voter removal is sent to the quorum leader. */
+  /** Called when a voter removal is sent directly to the leader of a quorum with more than two voters. */
   readonly onVoterLeaving: (leader: number) => void;
   readonly note: (actor: string, text: string) => void;
 };
@@ -146,7 +146,7 @@ export class ClientFleet {
     return new SimulatedClient(this.#options.world, this.#nextNodeId++, name, this.#options.brokerIds);
   }
 
-  /** Creates the topics and starts all clients. */
+  /** Creates the topics and starts the initial clients. Others join later in the run. */
   async begin(): Promise<void> {
     const { random, brokerIds } = this.#options;
     const replicationFactor = Math.min(3, brokerIds.length);
@@ -202,8 +202,8 @@ export class ClientFleet {
     const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
-    // Most runs upgrade kraft.version before the faults start. The others upgrade it during the faults, where the
-    // upgrade can take a long time.
+    // Most runs with voter changes upgrade kraft.version before the faults start. The others upgrade it during the
+    // faults, where the upgrade can take a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
     if (isFirst) await this.#voterAdmin.enableVoterChanges();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
@@ -361,8 +361,8 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses (true) or resumes (false) the client that moves replicas between log directories. Pausing lets the cluster
-   * recover. Resuming also restarts voter changes if they were paused.
+   * Pauses or resumes the replica moves between log directories. Pausing lets the cluster recover. Resuming also
+   * restarts voter changes if they were paused.
    */
   setPaused(isPaused: boolean): void {
     if (this.#mover !== null) this.#mover.isPaused = isPaused;
@@ -382,11 +382,11 @@ export class ClientFleet {
   }
 
   /**
-   * Whether all workloads have made progress since the snapshot `before`:
+   * Whether the workloads have made progress since the snapshot `before`. All of these must hold:
    * - Each active producer has a new acknowledgement.
    * - A consumer group has committed an offset.
    * - A DeleteRecords request and a voter change have succeeded, if the run has these clients.
-   * - The transactions that were open in the snapshot have ended. `isCopyingLost` skips this condition.
+   * - The transactions that were open in the snapshot have ended, unless `isCopyingLost` is set.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -414,8 +414,9 @@ export class ClientFleet {
   }
 
   /**
-   * Waits until every broker reports all replicas in sync, all log directories online and no move between directories.
-   * If nodes join the quorum automatically, it also waits until all of them are voters.
+   * Waits until every broker reports that the workload and internal topics are fully in sync, and that its log
+   * directories are online with no move in progress. If nodes join the quorum automatically, it also waits until all of
+   * them are voters.
    */
   async waitUntilRecovered(): Promise<void> {
     for (const broker of this.#options.brokerIds) {
@@ -444,10 +445,11 @@ export class ClientFleet {
   }
 
   /**
-   * Asks one broker (`by` in the result) whether any partition still uses a replica in the failed log directory of
-   * `broker`. A replica is in use if it is the leader or one of several ISR members.
+   * Checks whether any partition still depends on a replica in the failed log directory of `broker`, as its leader or
+   * as one of several ISR members.
    *
-   * `dependent` is the name of such a partition, null if there is none, or undefined if the request failed.
+   * In the result, `by` is the broker whose metadata was used. `dependent` is the name of such a partition, null if
+   * there is none, or undefined if the request failed.
    */
   async findDependentPartition(
     broker: number,
@@ -492,7 +494,8 @@ export class ClientFleet {
   }
 
   /**
-   * Stops producing, waits for the outcome of every record and for the consumers to catch up, and stops all clients.
+   * Stops producing, waits for the outcome of every record, and then stops all clients. The copier, the KIP-848 group
+   * and the share group get to catch up first, unless their topics may have lost records.
    */
   async end({ isCopyingLost, isReadingLost, isSharingLost }: LostWorkloads): Promise<void> {
     this.#isEnding = true;
@@ -578,8 +581,8 @@ export class ClientFleet {
       logs.push(...found.map((log) => ({ ...log, isCompacted })));
     }
     if (this.#copiers.length === 0) return logs;
-    // If a fault may have destroyed transaction state, read only with read_uncommitted. A transaction could stay open
-    // forever, which would block a read_committed read.
+    // If a fault may have destroyed records that the copier depends on, read only with read_uncommitted. A transaction
+    // could stay open forever, which would block a read_committed read.
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {

@@ -38,7 +38,7 @@ function breaches(act: (committed: CommittedMetadata) => void): string[] {
 }
 
 describe('CommittedMetadata', () => {
-  it('allows logs to grow, and to differ above the high watermark', () => {
+  it('allows logs to grow, and to differ above their high watermarks', () => {
     const found = breaches((committed) => {
       committed.collect(1, diskWith(batch(0, 'a'), batch(1, 'b')), 1);
       committed.collect(2, diskWith(batch(0, 'a'), batch(1, 'c')), 2);

@@ -1,4 +1,4 @@
-// Tracks every batch that any node considered committed to the metadata log, and checks two invariants:
+// Collects the batches that nodes consider committed to the metadata log, and checks two invariants:
 // - A committed batch never changes.
 // - Consecutive voters records differ by at most one voter (KIP-853).
 

@@ -57,8 +57,8 @@ export const requestTriggers = [
 
 export type PlannedFault = {
   /**
-   * When the fault starts, relative to the start of its episode (a group of faults that is followed by a full
-   * recovery).
+   * When the fault starts, or begins to wait for its trigger. The time is relative to the start of its episode (a group
+   * of faults that is followed by a full recovery).
    */
   readonly atMs: number;
   readonly forMs: number;
@@ -66,8 +66,8 @@ export type PlannedFault = {
   readonly broker: number;
   readonly other: number;
   /**
-   * The event that triggers the fault, or null if it simply starts at `atMs`. A triggered fault waits for the first
-   * such event after `atMs`, and hits the broker where the event occurred.
+   * The event that triggers the fault, or null if it simply starts at `atMs`. A triggered fault waits for such an event
+   * after `atMs`, and hits the broker where the event occurred.
    */
   readonly on: JournalKind | TriggerEvent | null;
   /** The delay between the triggering event and the fault. */
@@ -86,10 +86,7 @@ export type VoterChangeMode = 'fixed' | 'changing' | 'joining';
 
 export type FaultPlan = {
   readonly brokerCount: number;
-  /**
-   * The speed of each broker's clock relative to the simulation's time. The worst drift is a hundred times that of a
-   * real quartz clock.
-   */
+  /** The speed of each broker's clock relative to the simulation's time. The drift is at most 1%. */
   readonly clockRates: readonly number[];
   /**
    * Groups of faults that run one after another. After each group, all faults are cleared and the cluster must recover
@@ -249,7 +246,7 @@ function planExercises(
 }
 
 function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
-  // All power losses in this episode hit the same broker. An acknowledged record may be on only two disks, so losing
+  // All power losses planned here hit the same broker. An acknowledged record may be on only two disks, so losing
   // unsynced data on two brokers could destroy it.
   const powerLossBroker = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
@@ -283,7 +280,10 @@ function planStopThenPowerLoss(random: Random, brokerCount: number, others: Faul
   return [stop, { ...stop, kind: 'power-loss', atMs: atMs + 300 + random.below(800), forMs: random.below(500) }];
 }
 
-/** Plans faults that are triggered by short-lived events, such as a DeleteRecords response or an EndTxn request. */
+/**
+ * Plans faults that are triggered by short-lived events, such as a DeleteRecords response, an EndTxn request or a
+ * broker start.
+ */
 function planEventTriggeredFaults(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
@@ -323,8 +323,8 @@ function planVoterChangeFaults(
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {
-    // If the episode has a power loss, replace the disk of that same broker. Losing data on two brokers could destroy
-    // both copies of an acknowledged record.
+    // If the episode has a power loss, replace the disk of the broker that loses power. Losing data on two brokers
+    // could destroy both copies of an acknowledged record.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...planStandaloneFault(random, 'new-disk', brokerCount, 1500), broker }];
   }

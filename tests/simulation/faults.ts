@@ -72,8 +72,8 @@ export class FaultApplier {
   }
 
   /**
-   * Applies the faults that are waiting for this trigger event. `other` is the broker that a request was sent to, if
-   * any.
+   * Applies the faults that are waiting for this trigger event. If the event is a request, `other` is its destination
+   * broker.
    */
   onTrigger(broker: number, moment: TriggerEvent, other: number | null = null): void {
     this.#trigger(broker, moment, other);
@@ -82,8 +82,8 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // A triggered fault normally hits the broker where the event occurred. A power loss waits for an event on its
-      // planned broker instead, because only that broker may lose unsynced data.
+      // A power loss waits for an event on its planned broker, because only that broker may lose unsynced data. Other
+      // faults hit whichever broker had the event.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;

@@ -1,6 +1,6 @@
 // Decides whether a broker could detect a flipped bit at a given file position, so that the simulation corrupts only
-// such positions. Neither Kafka nor Highwater can detect a flip in a batch's base offset or leader epoch, or in a text
-// file, because no checksum covers them.
+// such positions. For example, neither Kafka nor Highwater can detect a flip in a batch's base offset or leader epoch,
+// or in a text file, because no checksum covers them.
 
 import { logOverheadBytes } from '../../main/wire/records/record-batch.ts';
 

@@ -1,4 +1,4 @@
-// Keeps a history of the responses that clients receive, both as events for the history checker and as journal lines.
+// Keeps a history of what clients send and receive, both as events for the history checker and as journal lines.
 
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
@@ -43,7 +43,7 @@ export class HistoryRecorder {
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
-   * One entry per batch of an idempotent producer that failed with a non-retriable error, such as
+   * One entry for each batch of an idempotent producer that failed with a non-retriable error, such as
    * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone is not a violation. Kafka's producer snapshots keep only each producer's
    * last batch, so a restarted leader may not recognize a retry.
    */
@@ -63,7 +63,7 @@ export class HistoryRecorder {
   /** Called for each acknowledged record, so that the run can check the ISR size at that moment. */
   onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
     () => undefined;
-  /** Called when a client asks a coordinator to end a transaction. */
+  /** Called when a client sends EndTxn to a coordinator that it has already looked up. */
   onEnding: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
   /**
@@ -153,7 +153,7 @@ export class HistoryRecorder {
     this.#note(producer, `is producer ${producerId} in epoch ${producerEpoch} from now on`);
   }
 
-  /** Returns the high watermark most recently returned to any consumer. */
+  /** Returns the high watermark of the most recently recorded read of the partition, or 0 if there is none. */
   highWatermarkOf(topic: string, partition: number): number {
     return this.#highWatermarks.get(`${topic}-${partition}`) ?? 0;
   }
@@ -202,8 +202,8 @@ export class HistoryRecorder {
 }
 
 /**
- * Returns the non-control records from `fromOffset` onward. Each is identified by the producer name and record number
- * that its value contains.
+ * Returns the non-control records from `fromOffset` onward, each with the producer name and record number parsed from
+ * its contents.
  */
 export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
   const records: StoredRecord[] = [];

@@ -1,5 +1,6 @@
-// Runs three brokers on case-insensitive file systems (the default on Windows and macOS) with topics whose names differ
-// only in case. Each must keep its own records when all brokers are killed, and deleting one must not affect the other.
+// Runs three brokers on case-insensitive file systems (the default on Windows and macOS) with two topics whose names
+// differ only in case. Each topic must keep its own records when all brokers are killed, and deleting one must not
+// affect the other.
 
 import { expect, it } from 'vitest';
 import { NodeConnections } from '../../main/wire/net/node-connections.ts';

@@ -37,7 +37,7 @@ export function* listMetadataBatches(disk: SimulatedDisk): Generator<RecordBatch
   if (directory?.kind === 'directory') yield* listBatches(directory);
 }
 
-/** Whether the replica's only directory on this disk is inside a failed log directory. */
+/** Whether the replica is in a failed log directory and has no copy in the broker's other log directory. */
 export function isReplicaOffline(disk: SimulatedDisk, name: string): boolean {
   const { fault, faultUnder } = disk;
   if (fault === null || faultUnder === null || disk.find(`${faultUnder}/${name}`) === null) return false;
@@ -54,7 +54,10 @@ export function hasCleanShutdownMarker(disk: SimulatedDisk): boolean {
   return disk.find(`${primaryLogDirectory}/${cleanShutdownName}`) !== null;
 }
 
-/** Whether every log directory has a clean shutdown marker, which is required for a shutdown to count as clean. */
+/**
+ * Whether every log directory has a clean shutdown marker file (`.kafka_cleanshutdown`). Only then does a shutdown
+ * count as clean.
+ */
 export function areAllLogDirsMarkedClean(disk: SimulatedDisk): boolean {
   const present = allDirectories.filter((path) => disk.find(path) !== null);
   return present.length > 0 && present.every((path) => disk.find(`${path}/${cleanShutdownName}`) !== null);

@@ -79,7 +79,7 @@ function checkDecisions(
   }
 }
 
-/** Maps each record's name to its transaction. */
+/** Maps each record's name (`producer#number`) to its transaction. */
 function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, TransactionEvent> {
   const found = new Map<string, TransactionEvent>();
   for (const event of events) {
@@ -90,8 +90,8 @@ function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, Tran
 }
 
 /**
- * Checks that a marker separates each producer's consecutive transactions, and that it matches the outcome that the
- * client saw.
+ * Checks that a transaction marker separates each producer's consecutive transactions, and that the marker matches the
+ * outcome that the client saw.
  */
 function checkTransactionBoundaries(
   name: string,

@@ -16,7 +16,7 @@ type PartitionState = {
   inSync: readonly number[];
   eligible: readonly number[];
   replicas: readonly number[];
-  /** The partition's replicas, not counting any reassignment that is still in progress. */
+  /** The partition's replicas before any reassignment that is still in progress. */
   settled: readonly number[];
   isMoving: boolean;
 };
@@ -57,9 +57,8 @@ export class PartitionStateHistory {
   }
 
   /**
-   * Replays the collected records in log order, and gives each result a strictly later time than the one before.
-   * Returns:
-   * - `inSync`: a partition's leader and ISR after each of its changes.
+   * Replays the collected records in log order, and assigns each one the time at which it was committed. Returns:
+   * - `inSync`: a partition's leader and ISR after each of its changes. The ISR here also includes the ELR.
    * - `registrations`: the broker registrations.
    * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see `hasArrived`).
    */
@@ -138,8 +137,7 @@ function applyRecord({ names, partitions }: Partitions, record: MetadataRecord):
   known.inSync = isr ?? known.inSync;
   known.eligible = eligibleLeaderReplicas ?? known.eligible;
   known.replicas = replicas ?? known.replicas;
-  // If both lists are null, the record leaves the reassignment unchanged. A record that changes it always sets both
-  // lists.
+  // If `addingReplicas` and `removingReplicas` are both null, the record leaves the reassignment unchanged.
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }

@@ -1,4 +1,4 @@
-// The deliberate bugs that `npm run mutations` injects. Each replaces the text `from` with `to` in one source file.
+// A deliberate bug that `npm run mutations` injects, by replacing the text `from` with `to` in one source file.
 // mutation-list.test.ts verifies that `from` occurs there exactly once.
 
 export type SourceMutation = {

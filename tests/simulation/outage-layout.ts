@@ -15,8 +15,8 @@ export type OutageLayout = {
   readonly brokers: readonly { readonly id: number; readonly rack: string }[];
   readonly voterCount: number;
   /**
-   * The brokers that are prevented from fetching from other brokers. They stay alive, but drop out of the ISR of every
-   * partition that another broker leads.
+   * The brokers that are prevented from fetching from other brokers. They stay alive, but fall behind as followers and
+   * drop out of those ISRs.
    */
   readonly lagging: readonly number[];
   readonly topics: readonly TopicLayout[];

@@ -50,7 +50,7 @@ export class OutageTrial {
     });
   }
 
-  /** Starts the brokers, creates the topics, and waits until the lagging brokers have left the ISRs. */
+  /** Starts the brokers, creates the topics, and gives the lagging brokers time to leave the ISRs. */
   async start(): Promise<void> {
     const cluster = this.#cluster;
     await prepareCompression();
@@ -122,8 +122,8 @@ export class OutageTrial {
   }
 
   /**
-   * Reports which operations fail. It tries to write to every user partition, commit an offset for every group,
-   * initialize every transactional producer, and describe the metadata quorum.
+   * Reports the offline partitions and the operations that fail. It tries to write to every online user partition,
+   * commit an offset for every group, initialize every transactional producer, and describe the metadata quorum.
    */
   async observe() {
     const partitions = (await this.describe()).topics.flatMap(({ name, partitions: list }) =>

@@ -1,4 +1,2 @@
-// The ports of the simulated nodes.
-
 export const clientPortOf = (id: number): number => 19091 + id;
 export const controllerPortOf = (id: number): number => 19191 + id;

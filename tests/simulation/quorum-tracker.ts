@@ -70,8 +70,8 @@ export class QuorumTracker {
   }
 
   /**
-   * Returns a message for each node whose voter set differs from `voters`. Call it only when every node has the
-   * complete log.
+   * Returns a message for each node whose reported voter set differs from `voters`. Call it only when every node has
+   * the complete log.
    */
   differences(voters: readonly number[]): string[] {
     const text = (ids: readonly number[]): string => [...ids].sort((a, b) => a - b).join(', ');

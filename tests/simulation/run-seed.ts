@@ -67,13 +67,13 @@ const episodeMs = 4000;
  */
 const triggerWaitMsMax = 3000;
 /**
- * How long the run keeps checking, after a failover, that no partition returns to the failed log directory. It is more
- * than twice a follower's maximum fetch wait.
+ * How long the run keeps checking, after a failover, that no partition depends on the failed log directory again. It is
+ * more than twice a follower's maximum fetch wait.
  */
 const failoverWatchMs = 800;
 /**
- * If the run trims the metadata log, its committed records must be collected before they are deleted. They are
- * collected each time the high watermark has advanced by this many offsets.
+ * If the run trims the metadata log, its committed records must be collected before they are deleted. An extra
+ * collection runs whenever the high watermark has advanced by this many offsets.
  */
 const collectEvery = 10;
 const frequentSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
@@ -87,7 +87,7 @@ const noAssignmentInterval = {
 };
 /** Throttles moves between directories, so that the source log changes while it is being copied. */
 const slowMoves = { 'replica.alter.log.dirs.io.max.bytes.per.second': '12000' };
-/** Trims the metadata log so quickly that a node that was down for a second must load a snapshot. */
+/** Trims the metadata log so quickly that a node may need a snapshot after only a short downtime. */
 const shortMetadataRetention = { 'metadata.max.retention.bytes': '3000' };
 
 export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
@@ -304,13 +304,13 @@ class SeedRun {
 
   /**
    * Checks that the replicas in a failed log directory lose their leaderships and leave their ISRs, and do not regain
-   * them.
+   * them. The last member of an ISR may stay in it.
    */
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // The brokers whose metadata has shown the failover. They must never report the old leader or ISR again, although
-    // other brokers may still lag behind.
+    // The brokers whose metadata has shown the failover. They must never again report a partition that depends on the
+    // failed directory, although other brokers may still lag behind.
     const brokersAwareOfFailover = new Set<number>();
     for (
       let { dependent, by } = await reliedOn();
@@ -420,8 +420,8 @@ class SeedRun {
       ...(await this.#settle('reading back', () => this.#clients.readBack(isCopyingLost), recoveryMsMax)),
     );
     const disks = new Map(this.#brokers.ids.map((id) => [id, world.disk(id)]));
-    // Skip the marker check if `__transaction_state` may have lost records, because a valid marker could then have no
-    // matching commit or abort decision.
+    // Skip the check of the transaction markers if `__transaction_state` may have lost records, because a valid marker
+    // could then have no matching commit or abort decision.
     if (!mayHave('__transaction_state')) {
       checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
     }

@@ -1,6 +1,7 @@
 // The command line of the simulator, `npm run simulate -- OPTIONS`:
 // - `--seeds 1..200` or `--seeds 8,11,42..45` runs these seeds and prints their violations.
 // - `--seeds found` runs the seeds that once failed.
+// - `--stop-at-first` stops after the first failing seed.
 // - `--seed 7 --trace` prints the journal of one seed.
 // - `--seed 7 --shrink` removes faults from the seed's plan for as long as it still fails.
 

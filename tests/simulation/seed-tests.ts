@@ -1,4 +1,5 @@
-// The simulation tests in `npm test`. Each runs a cluster under one seed's faults and expects no violations.
+// Defines the seed tests of `npm test`. Each runs a simulated cluster under one seed's faults and expects no
+// violations.
 
 import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';

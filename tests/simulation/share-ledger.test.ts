@@ -32,7 +32,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   });
 });
 
-it('ShareDeliveryTracker treats a record with an unconfirmed acknowledgement as handled until it is redelivered', () => {
+it('ShareDeliveryTracker counts a record with an unconfirmed acknowledgement as handled until the next delivery', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

@@ -1,5 +1,6 @@
-// Tracks the deliveries and acknowledgements of a share group (KIP-932), for two checks. Every successfully produced
-// record must be delivered. Once the group has accepted or rejected a record, no current leader may deliver it again.
+// Tracks the deliveries and acknowledgements of a share group (KIP-932), for two checks:
+// - The group must eventually accept or reject every successfully produced record.
+// - Once the group has accepted or rejected a record, no current leader may deliver it again.
 
 import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
@@ -14,7 +15,7 @@ type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; r
 export class ShareDeliveryTracker {
   /** The time at which each record's acceptance or rejection was confirmed. */
   readonly #doneMs = new Map<string, number>();
-  /** The records whose acknowledgement was not confirmed, so that it may or may not have taken effect. */
+  /** The records with an unconfirmed acceptance or rejection, which may or may not have taken effect. */
   readonly #unsure = new Set<string>();
   /** Redeliveries of records whose acknowledgement was already confirmed when the fetch started. */
   readonly #redeliveries: Delivery[] = [];

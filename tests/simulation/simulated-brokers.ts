@@ -14,21 +14,24 @@ export type SimulatedBrokersOptions = {
   readonly world: SimulatedWorld;
   readonly brokerCount: number;
   readonly properties: Readonly<Record<string, string>>;
-  /** `life` identifies the broker's incarnation and increases with every start. */
+  /**
+   * Called with each telemetry report of a broker. `life` identifies the broker's incarnation and increases with every
+   * start.
+   */
   readonly onTelemetry: (broker: number, life: number, report: Telemetry) => void;
   /** Called when the broker reports that it is registered with the controller. */
   readonly onRegistered: (broker: number) => void;
   readonly note: (actor: string, text: string) => void;
-  /** Called when a broker exits or fails to start, unless an injected disk fault explains the failure. */
+  /** Called when a broker exits on its own or fails to start, unless an injected disk fault explains the failure. */
   readonly onBrokenBroker: (broker: number, error: unknown) => void;
   readonly onNewDisk?: (broker: number) => void;
   /**
-   * Called when a broker starts. `isClean` is true if this is its first start or all its log directories have a clean
-   * shutdown marker.
+   * Called when a broker starts. `isClean` is true if this is its first start or every log directory has a
+   * `.kafka_cleanshutdown` file.
    */
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
-  /** Called if a running broker loses power and its disk then has a clean shutdown marker, which is a bug. */
+  /** Called if a power loss restores the `.kafka_cleanshutdown` file of a running broker, which is a bug. */
   readonly onCleanMarkerReappeared?: (broker: number) => void;
 };
 
@@ -36,7 +39,7 @@ const startRetryMs = 200;
 const stopPollMs = 10;
 export const offsetsPartitionCount = 2;
 
-/** The configs of every simulated broker. Short timeouts and small files keep the runs fast. */
+/** The default configs of the simulated brokers. Short timeouts and small files keep the runs fast. */
 const properties = {
   'process.roles': 'broker,controller',
   'controller.listener.names': 'CONTROLLER',
@@ -134,9 +137,7 @@ export class SimulatedBrokers {
     return this.#running.has(id) && this.#options.world.isAlive(id);
   }
 
-  /**
-   * Whether the broker is down with clean shutdown markers. Its data is then synced, so a power loss destroys nothing.
-   */
+  /** Whether the broker is down after a clean shutdown. Its data is then synced, so a power loss destroys nothing. */
   hasStoppedClean(id: number): boolean {
     const { world } = this.#options;
     return !world.isAlive(id) && areAllLogDirsMarkedClean(world.disk(id));
@@ -201,8 +202,8 @@ export class SimulatedBrokers {
     this.#starting.delete(id);
     this.#stopping.delete(id);
     note('supervisor', `broker ${id} ended itself: ${error instanceof Error ? error.message : String(error)}`);
-    // If the broker exits because it ran out of file descriptors, its error message must say so. An operator could not
-    // find that cause on the disk.
+    // If the broker exits because it ran out of file descriptors, its error message must name that cause, because an
+    // operator could not find it by inspecting the disk.
     const omitsCause = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
     if (!this.#allowedToExit.has(id) || omitsCause) onBrokenBroker(id, error);
     world.at(world.nowMs + startRetryMs, () => {
@@ -236,7 +237,10 @@ export class SimulatedBrokers {
     this.#options.onNewDisk?.(id);
   }
 
-  /** Starts a controlled shutdown. The process ends afterwards, whether or not the shutdown succeeds. */
+  /**
+   * Starts a controlled shutdown. The process ends afterwards, whether or not the shutdown succeeds. A broker that is
+   * still starting is killed instead.
+   */
   stop(id: number): void {
     const { world } = this.#options;
     const broker = this.#running.get(id);

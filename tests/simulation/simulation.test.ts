@@ -1,5 +1,5 @@
-// Tests the simulator itself: a run is deterministic, and a failing fault plan can be shrunk. The other seeds run in
-// separate files (see seed-tests.ts).
+// Tests the simulator itself: a run is deterministic, and a failing fault plan can be shrunk. The tests of individual
+// seeds are defined in seed-tests.ts.
 
 import { expect, it } from 'vitest';
 import { planFaults, type FaultPlan } from './fault-plan.ts';

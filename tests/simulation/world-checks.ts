@@ -31,8 +31,8 @@ export class ClusterInvariantChecks {
   /** The ISR size that each partition leader last reported, and when it first reported that size. */
   readonly #inSync = new Map<string, InSync>();
   /**
-   * Acknowledgements that were sent while the leader's last reported ISR was below min.insync.replicas. The leader's
-   * next report shows whether the ISR had grown in the meantime.
+   * Acknowledgements that may be violations, because the leader's last reported ISR was below min.insync.replicas. The
+   * leader's next report shows whether the ISR had grown in the meantime.
    */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
@@ -47,12 +47,12 @@ export class ClusterInvariantChecks {
    */
   readonly #registered = new Set<number>();
   /**
-   * The cases in which a replica was added to an ISR while it was down, unregistered or offline. A second such case for
-   * the same replica, broker start and leader epoch is a violation.
+   * Records each time that a replica joined an ISR while it was down, unregistered or offline. A second time in the
+   * same leader epoch, with no broker restart in between, is a violation.
    */
   readonly #joinedWhileDown = new Set<string>();
 
-  /** The latest report from each partition's leader. */
+  /** The leader epoch and high watermark that each partition's leader last reported. */
   readonly #leaders = new Map<string, { readonly leaderEpoch: number; readonly highWatermark: number }>();
   /** Returns the disk of a running broker, or null if the broker is down. */
   readonly #diskInUse: (broker: number) => SimulatedDisk | null;
@@ -147,8 +147,9 @@ export class ClusterInvariantChecks {
   /**
    * Checks that a replica that joins the ISR has every committed record.
    *
-   * The compacted topic is skipped, because its files do not show where its log ends: the last records may have been
-   * compacted away and their replacements truncated.
+   * The recreated topic is skipped, because its leader epochs restart. The compacted topic is skipped, because its
+   * files do not show where its log ends: the last records may have been compacted away and their replacements
+   * truncated.
    *
    * A replica that is down cannot be checked. It may still join once, through a delayed AlterPartition request that was
    * sent while it was up. Joining twice is a violation, because the leader has only one such request in flight.
@@ -236,7 +237,7 @@ function logEndOf(disk: SimulatedDisk, name: string): number {
 }
 
 /**
- * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches.
+ * Checks that batches with the same base offset are identical on all replicas, and returns the number of matches.
  *
  * `logStarts` maps `topic-partition` to the log start offset. Batches below it are skipped, because clients cannot read
  * them and a former leader may keep divergent batches there.
@@ -250,7 +251,7 @@ export function compareReplicas(
   let compared = 0;
   for (const [broker, disk] of disks) {
     for (const [name, directory] of listPartitionDirectories(disk)) {
-      // Skip the compacted topic. Each replica compacts independently, so its logs can differ.
+      // Skip the compacted topic. Each replica compacts independently, so the replicas can differ.
       if (name.startsWith(`${compactedTopic}-`)) continue;
       const known = batches.get(name) ?? new Map<number, { broker: number; bytes: Buffer }>();
       batches.set(name, known);
@@ -266,7 +267,7 @@ export function compareReplicas(
   return compared;
 }
 
-/** The end offset of each log on a broker's disk. */
+/** Returns the offset after the last batch of each log on a broker's disk, or 0 for a log with no batches. */
 export function readLogEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number> {
   const ends = new Map<string, number>();
   for (const [name, directory] of listPartitionDirectories(disk)) {

@@ -113,7 +113,7 @@ function test(cwd: string, [command, ...args]: Suite['test']): { done: Promise<r
 
 type Running = { readonly supervisorPid: number; readonly brokers: readonly { readonly pid: number }[] };
 
-/** Lists the clusters that this run's examples have started. */
+/** Lists the clusters in this run's TMPDIR that have a running.json file. */
 function running(): Running[] {
   return readdirSync(clusters).flatMap((name) => {
     const file = join(clusters, name, 'highwater/running.json');

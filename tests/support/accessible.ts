@@ -61,7 +61,7 @@ async function findViolations(page: Page, context: ElementContext, options: RunO
 
 /**
  * Expects no axe violations. `what` describes the page's state in the failure message. `within` is the selector of the
- * part to check, or null for the whole document.
+ * part to check, or null for the whole document. If `rules` is not empty, only those rules run.
  */
 export async function expectAccessible(
   page: Page,

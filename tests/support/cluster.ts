@@ -1,6 +1,6 @@
-// A real cluster for tests, started with the built `highwater up --json`. Status and broker operations go directly to
-// its control port, because spawning a CLI process for each would starve the cluster of CPU. cli.test.ts covers the
-// commands themselves.
+// Helpers for tests that run the built `highwater` CLI and real clusters. TestCluster sends status and broker
+// operations directly to the cluster's control port, because spawning a CLI process for each would starve the cluster
+// of CPU. cli.test.ts covers the commands themselves.
 
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -73,8 +73,8 @@ export class TestCluster {
   }
 
   /**
-   * Starts `highwater app` with an ephemeral cluster on free ports, without opening a browser. With `--no-cluster`, the
-   * ready line describes no cluster, so use only `uiUrl` and `down`.
+   * Starts `highwater app` with an ephemeral cluster on free ports, without opening a browser. With `--no-cluster`,
+   * only `uiUrl` and `down` of the result are usable.
    */
   static app(...args: string[]): Promise<TestCluster> {
     return TestCluster.start('app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0', ...args);
@@ -119,7 +119,7 @@ export class TestCluster {
     return clusterStatusJson(await fetchRunningClusterView(this.ready.dataDir));
   }
 
-  /** Polls the status until it satisfies the condition. */
+  /** Polls the status until it satisfies the condition, and throws after `timeoutMs`. */
   async until(
     what: string,
     condition: (status: ClusterStatusJson) => boolean,
@@ -177,7 +177,7 @@ export function createTemporaryDirectory(): { path: string; remove(): void } {
 /** The pause between polls. Without it, the status requests would slow the cluster down. */
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
 
-/** Polls until the condition holds. Tests use this to wait for a condition instead of a fixed time. */
+/** Polls until the condition holds, and throws after `timeoutMs`. Use it instead of waiting for a fixed time. */
 export async function eventually(
   what: string,
   condition: () => boolean | Promise<boolean>,

@@ -65,7 +65,10 @@ async function fetchHighWatermarks(admin: Admin, topic: string): Promise<Map<num
   return ends;
 }
 
-/** Reads a topic from the beginning until each partition's high watermark at the time of the call. */
+/**
+ * Reads a topic with read_committed, from the beginning until at least each partition's high watermark at the time of
+ * the call.
+ */
 export async function readAllRecords(
   kafka: Kafka,
   topic: string,

@@ -1,6 +1,6 @@
-// Packages the app for Linux with electron-builder, offline. The Electron executable is replaced by a stub that
-// contains only the fuses (Electron's build-time feature switches). Tests can then check the configuration, the
-// packaged files and the fuse values.
+// Packages the app for Linux with electron-builder, using either real Electron or a stub. The stub works offline and
+// contains only the fuses (Electron's build-time feature switches). That is enough for tests to check the
+// configuration, the packaged files and the fuse values.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Writes measured results into the pages in docs/reports. It replaces only the section between a page's marker
-// comments, and adds the date and a description of the machine.
+// Writes measured results into the pages in docs/reports. It replaces only the section between a pair of HTML comments,
+// such as `<!-- figures -->` and `<!-- end of figures -->`, and adds the date and a description of the machine.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';

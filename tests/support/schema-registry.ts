@@ -1,8 +1,6 @@
-// Registers a schema through the registry's REST API.
-
 import type { SchemaReferenceView } from '../../main/contract/endpoints/schemas.ts';
 
-/** Resolves with the schema's id. */
+/** Registers a schema through the registry's REST API, and resolves with the schema's id. */
 export async function registerSchema(
   registryUrl: string,
   subject: string,

@@ -1,6 +1,6 @@
-// A controller for replication tests. The test decides elections and fencing. The controller validates AlterPartition
-// as Kafka does, and delivers changes to each node in order after a random delay. It has no quorum or metadata log,
-// which makes no difference to the brokers.
+// A controller for replication tests. The test decides elections and fencing. The controller applies Kafka's main
+// checks to AlterPartition, and delivers changes to each node in order after a random delay. It has no quorum or
+// metadata log.
 
 import {
   toBrokerId,

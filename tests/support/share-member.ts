@@ -26,7 +26,7 @@ export class ShareMember {
       () =>
         void this.#heartbeat(epoch).then(
           (next) => (epoch = next),
-          // Stop the heartbeats if the cluster has shut down.
+          // Stop the heartbeats if the connection has closed, for example because the cluster has shut down.
           () => clearInterval(this.#timer),
         ),
       intervalMs,

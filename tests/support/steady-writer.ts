@@ -1,8 +1,9 @@
-// A producer that keeps writing through cluster failures.
-
 import type { Producer } from 'kafkajs';
 
-/** Writes numbered records to every partition until stopped, and remembers which ones were acknowledged. */
+/**
+ * Writes numbered records to every partition until stopped, including during cluster failures, and remembers which ones
+ * were acknowledged.
+ */
 export class ContinuousProducer {
   readonly acknowledged: readonly string[][];
   readonly #topic: string;

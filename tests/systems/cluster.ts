@@ -22,8 +22,8 @@ export class SmokeTestCluster {
   }
 
   /**
-   * Starts a cluster in the subdirectory `data` of the system's test directory, and resumes any cluster that is already
-   * there.
+   * Starts a cluster in the given subdirectory of the system's test directory. If a cluster is already there, it is
+   * resumed.
    */
   static async up(system: SystemUnderTest, data: string): Promise<SmokeTestCluster> {
     const directory = `${system.folder.there}${system.folder.there.includes('\\') ? '\\' : '/'}${data}`;

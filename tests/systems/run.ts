@@ -2,7 +2,7 @@
 // Windows build of Node.js under Wine. Both require `npm run build`.
 //
 // They cover topic names that differ only in case, reserved Windows device names, paths longer than 260 characters, a
-// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill and the page.
+// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill and the UI.
 
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';

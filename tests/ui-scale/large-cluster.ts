@@ -136,7 +136,7 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
   };
 }
 
-/** Starts steady traffic across all partitions and returns a function that stops it. */
+/** Starts steady traffic to random partitions of the numbered topics, and returns a function that stops it. */
 export async function startTraffic(bootstrap: string, size: ClusterSize): Promise<() => Promise<void>> {
   const producer: Producer = createKafkaJsClient(bootstrap, 'traffic').producer();
   await producer.connect();

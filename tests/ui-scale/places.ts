@@ -49,7 +49,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'The network', hash: '#/cluster?network=shown', ready: '[aria-label="Network links"]' },
 ];
 
-/** The lists that are longer than the window, each with the selector of its scroll container. */
+/** The lists whose scrolling is measured, each with the selector of its scroll container. */
 export const scrollableLists: readonly { readonly name: string; readonly hash: string; readonly scroller: string }[] = [
   { name: 'the matrix', hash: '#/cluster?view=table', scroller: `.matrix:has(> [aria-label="Partitions by broker"])` },
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },

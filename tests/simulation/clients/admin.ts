@@ -1,5 +1,6 @@
 // An admin client that creates and deletes topics, adds partitions, changes configs, elects preferred leaders and moves
-// replicas. It remembers the confirmed changes, which every broker's metadata must reflect at the end.
+// replicas. It remembers the confirmed changes to its own topics, which every broker's metadata must reflect at the
+// end.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
@@ -20,7 +21,7 @@ import type { SimulatedClient } from './simulated-client.ts';
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
 export type TopicAdminOptions = {
-  /** The topics whose replicas are moved. */
+  /** The workload topics, whose replicas this client reassigns and moves between log directories. */
   readonly workTopics: readonly string[];
   readonly brokerIds: readonly number[];
   /** The log directories of each broker. Empty if each has only one. */
@@ -65,7 +66,7 @@ export class TopicAdmin {
         );
       }
       if (!exists) continue;
-      // Check the partition count even if the creation was not confirmed, because the topic exists.
+      // The topic exists, so its partition count can be checked even if its creation was not confirmed.
       if (found.partitions.length < expected.partitionsMin) {
         wrong.push(`broker ${broker}: ${topic} has ${found.partitions.length} of ${expected.partitionsMin} partitions`);
       }

@@ -41,7 +41,7 @@ export class ConsumerProtocolMember {
   #target: Assigned = [];
   #pollCount = 0;
   /**
-   * Whether the coordinator is known to have this member's subscription and rebalance timeout. Until it is, every
+   * Whether the coordinator is known to have this member's subscription and rebalance timeout. While false, every
    * heartbeat includes them.
    */
   #hasSentSubscription = false;
@@ -119,7 +119,7 @@ export class ConsumerProtocolMember {
 
   /**
    * Applies the target assignment. It commits offsets before releasing revoked partitions, and starts new partitions at
-   * the group's committed offsets. Returns false if those offsets could not be fetched.
+   * the group's committed offsets. Returns false if the committed offsets could not be fetched.
    */
   async #reconcile(): Promise<boolean> {
     const { positions } = this.#fetcher;

@@ -1,8 +1,8 @@
 // A read-process-write client. It copies records from one topic to another in small transactions that include the
 // consumed offsets. After a fatal error, it restarts from the committed offsets.
 //
-// A second instance with the same transactional id may start at any time. The first instance is then a zombie and must
-// not be able to commit.
+// A second instance with the same transactional id may start at any time. Each start or restart fences the other
+// instance, which must then be unable to commit.
 
 import {
   produceErrorCode,
@@ -62,7 +62,7 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.KAFKA_STORAGE_ERROR,
 ]);
 
-/** A step failed permanently, and the copier must restart. */
+/** Thrown when a step fails permanently. The copier then restarts. */
 class FatalStepError extends Error {}
 
 export class TransactionalCopier {
@@ -171,7 +171,7 @@ export class TransactionalCopier {
     for (const [partition, offset] of this.#committed) this.#fetcher.positions.set(partition, offset);
   }
 
-  /** Runs one transaction. Returns false if there was nothing to copy. */
+  /** Runs one transaction, and sometimes aborts it on purpose. Returns false if there was nothing to copy. */
   async #copySome(): Promise<boolean> {
     if (this.#queue.length < readAheadMax) await this.#fetcher.poll();
     const { random } = this.#client;

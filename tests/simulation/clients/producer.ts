@@ -19,7 +19,7 @@ export type SimulatedProducerOptions = {
   readonly topic: string;
   readonly acks: 'all' | 'leader';
   readonly isIdempotent: boolean;
-  /** The average pause between two batches of a partition. */
+  /** The average pause between rounds of batches. A round creates at most one batch per partition. */
   readonly pauseMs: number;
   readonly deliveryTimeoutMs: number;
   /** The producer creates no more batches once it has reached this many records, which keeps long runs small. */
@@ -68,7 +68,7 @@ const ownKeyOneIn = 10;
 /** One in this many keyed records is a tombstone. */
 const tombstoneOneIn = 9;
 
-/** Transient errors, after which a batch is retried. */
+/** Transient errors, after which a batch is retried until its delivery timeout. */
 const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,

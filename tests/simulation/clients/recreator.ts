@@ -17,7 +17,9 @@ export const recreatedTopic = 'reborn';
 const timeoutMs = 1500;
 const pauseMs = 60;
 const batchesMax = 6;
-/** The maximum number of attempts to write or read the topic. Its leader may be down, so the client then moves on. */
+/**
+ * The maximum number of attempts to write or read the topic. The limit lets the client move on if the leader is down.
+ */
 const attemptsMax = 60;
 /** The first Fetch and Produce versions that identify topics by id. */
 const fetchVersion = 13;

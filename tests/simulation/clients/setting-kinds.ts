@@ -19,7 +19,7 @@ export type SendRequest = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promis
 
 export type ClusterSettingKind = {
   readonly name: string;
-  /** True if the cluster has only one setting of this kind, which therefore needs no key. */
+  /** True if the setting is cluster-wide, so that it needs no key. */
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
@@ -100,7 +100,7 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // A broker config is set for all brokers at once, under an empty resource name, so it has only one setting.
+  // The broker config is set as a cluster-wide default, under an empty resource name.
   const isSingle = resourceType === brokerResource;
   return {
     name,

@@ -39,7 +39,7 @@ export class SettingsAdmin {
     if (kind === undefined) throw new Error('clusterSettingKinds is empty');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
-    // If this kind allows only one setting per cluster, reuse the existing one.
+    // A cluster-wide setting exists only once, so reuse it if it is already tracked.
     const known = kind.isSingle ? this.#settings.find((each) => each.kind === kind) : undefined;
     if (known === undefined) this.#settings.push(setting);
     return known ?? setting;

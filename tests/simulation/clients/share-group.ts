@@ -1,5 +1,5 @@
-// A share group (KIP-932) whose members join and leave, some without notifying the coordinator. A ShareDeliveryTracker
-// (`ledger`) keeps all deliveries and acknowledgements.
+// A share group (KIP-932) whose members join and leave, some without notifying the coordinator. `ledger` tracks the
+// group's deliveries and acknowledgements.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
@@ -43,8 +43,8 @@ export class ShareGroupWorkload {
   }
 
   /**
-   * Finds a successfully produced record that no member of the share group has handled yet. Returns its description, or
-   * null if there is none.
+   * Finds a successfully produced record that the share group has not yet accepted or rejected. Returns its
+   * description, or null if there is none.
    */
   missing(events: readonly HistoryEvent[]): string | null {
     for (const event of events) {

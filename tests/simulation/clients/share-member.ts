@@ -110,8 +110,8 @@ export class ShareMember {
     }
     const { held } = session;
     session.held = [];
-    // Include the partitions of all unacknowledged records, even those that are no longer assigned to this member, so
-    // that the fetch can acknowledge them.
+    // Also include partitions that are no longer assigned to this member but have unacknowledged records, so that the
+    // fetch can acknowledge them.
     const requested = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
     const startMs = this.#client.nowMs;
     const response = await this.#client.request(leader, shareFetchApi, {

@@ -34,7 +34,10 @@ const retryMs = 50;
  */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** A voter removal that takes longer than this counts as slow. Removals in a healthy cluster are faster. */
+/**
+ * A voter removal that takes longer than this counts as slow (see `isPatient`). Removals in a healthy cluster are
+ * faster.
+ */
 const slowRemovalMs = 300;
 
 export type VoterAdminOptions = {
@@ -103,8 +106,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is more likely, which keeps the voter set large. Some bugs show only with many
-   * voters, such as an isolated leader that removes all the others.
+   * Adds or removes voters. Adding is preferred when there is an observer, which keeps the voter set large. Some bugs
+   * show only with many voters, such as an isolated leader that removes all the others.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;
@@ -135,8 +138,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Call this before a voter change. It marks the node's status as unknown, and returns a callback for the response's
-   * error code. If the change fails, the status stays unknown until `resetExpectations` is called.
+   * Marks the node's voter status as unknown before a change, and returns a callback for the response's error code.
+   * Once a change of a node has failed, its status stays unknown until `resetExpectations` is called.
    */
   #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
     const before = this.#expected.get(id);
@@ -150,8 +153,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Makes the next DescribeQuorum response the baseline for later checks. Call it after the cluster has recovered, when
-   * no earlier voter change can still take effect.
+   * Makes the next quorum state that `run` reads the baseline for later checks. Call it after the cluster has
+   * recovered, when no earlier voter change can still take effect.
    */
   resetExpectations(): void {
     this.#isResetDue = true;
@@ -181,7 +184,7 @@ export class VoterAdmin {
     );
   }
 
-  /** The voters' directory ids, as reported by one broker. A node with a new disk counts as a different voter. */
+  /** Returns the voters' directory ids as reported by one broker, or an empty list if the request fails. */
   async voterDirectories(): Promise<readonly string[]> {
     const quorum = await this.#describe(this.#client.anyBroker());
     return quorum?.voters.map(({ directoryId }) => directoryId) ?? [];

@@ -163,7 +163,10 @@ export class FakeConnectWorker {
   }
 }
 
-/** Sets the state of a connector and its tasks. A failed task stays failed when the connector is paused or resumed. */
+/**
+ * Sets the state of a connector and its tasks. Stopping removes the tasks. Pausing or resuming leaves a failed task
+ * failed.
+ */
 function setState({ status, info }: Connector, state: string): void {
   status.connector.state = state;
   if (state === 'STOPPED') status.tasks = [];

@@ -19,7 +19,7 @@ export class ElectronAppDouble extends EventEmitter {
   #hasLock = false;
   #windows: () => readonly Closable[] = () => [];
   #closeBrowser: () => Promise<void> = () => Promise.resolve();
-  /** The next three fields store the calls that the app has made, so that tests can inspect them. */
+  /** The next three fields record what the app has configured, so that tests can inspect it. */
   readonly protocolClients: string[] = [];
   isSandboxEnabled = false;
   userModelId: string | null = null;
@@ -106,7 +106,7 @@ export class ElectronAppDouble extends EventEmitter {
     try {
       if (!isProcessRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
     } catch {
-      // The lock file does not exist, so there is no stale lock to remove.
+      // The lock file usually does not exist, so there is no stale lock to remove.
     }
     try {
       writeFileSync(lock, String(process.pid), { flag: 'wx' });
@@ -150,7 +150,7 @@ export class ElectronAppDouble extends EventEmitter {
         rmSync(path);
         this.emit('second-instance', new PreventableEvent(), argv, process.cwd());
       } catch {
-        // The file is only partly written. The watcher fires again when the write completes.
+        // The file may be only partly written. The watcher fires again when the write completes.
       }
     }
   }

@@ -89,7 +89,10 @@ export function createNativeUiDoubles() {
     powerMonitor: new EventEmitter(),
     /** A stub of Electron's built-in updater, to which electron-updater subscribes on macOS. */
     autoUpdater: new EventEmitter(),
-    /** The recorded calls. This is not part of Electron's API. */
+    /**
+     * The dialogs, notifications and other UI that the app has opened, for tests to inspect. This is not part of
+     * Electron's API.
+     */
     double: { errorBoxes, opened, trays, notifications, questions },
   };
 }

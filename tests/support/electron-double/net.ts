@@ -1,4 +1,5 @@
-// A test double of Electron's `net.request` that uses Node's HTTP client instead of Chromium's.
+// A test double of Electron's `net.request` that uses Node's HTTP client instead of Chromium's. It supports only plain
+// HTTP.
 
 import { request as httpRequest, type ClientRequest } from 'node:http';
 

@@ -1,5 +1,5 @@
-// Test doubles of Electron's `protocol` and `session`. They store the app's handlers, which ChromiumHost calls for
-// requests and permissions.
+// Test doubles of Electron's `protocol` and `session`. They store the app's request and permission handlers for
+// ChromiumHost to call.
 
 type Handler = (request: Request) => Response | Promise<Response>;
 type PermissionAnswer = (granted: boolean) => void;
