@@ -1,6 +1,6 @@
 <!--
-  The details of a drill's verdict: record counts, the user's predictions, and the phases of the longest outage that
-  involved an election.
+  The details of a drill's verdict: record counts, the user's predictions, and the phases of the longest write outage
+  or election.
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
