@@ -64,7 +64,7 @@ async function holdResponses(
   await requestRunningCluster(dataDir, 'fault.clearAll', {});
 }
 
-test('a forwarded admin request is not retried, so the client gets either the true result or an "outcome unknown" kind of error', async () => {
+test('a forwarded admin request is not retried, and its response never misreports the outcome', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;
