@@ -30,11 +30,11 @@
   import { ClusterActions } from './state/actions.ts';
   import { ClusterNotices } from './state/notices.svelte.ts';
   import { ClusterState } from './state/cluster-state.svelte.ts';
-  import { type AppState, type Page, setModel, setPage } from './state/context.ts';
-  import { DrillFeed } from './state/drill-feed.svelte.ts';
-  import { GenerationRuns } from './state/generation.svelte.ts';
+  import { type AppState, type ClusterPageState, setModel, setPage } from './state/context.ts';
+  import { DrillProgressTracker } from './state/drill-feed.svelte.ts';
+  import { MessageGeneratorRuns } from './state/generation.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
-  import { ProbeFeed } from './state/probe-feed.svelte.ts';
+  import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
   import { ProductionGuard } from './state/production-guard.svelte.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
@@ -46,7 +46,7 @@
   import WorkspaceDialogs from './features/workspaces/WorkspaceDialogs.svelte';
   import { focusNextList } from './ui/focus-next-list.ts';
   import { isTyping } from './ui/is-typing.ts';
-  import { setLateRefusalHandler } from './ui/late-refusal.ts';
+  import { setFallbackErrorReporter } from './ui/late-refusal.ts';
   import { setExtraRowHeight } from './ui/extra-row-height.ts';
   import TooltipLayer from './ui/TooltipLayer.svelte';
   import { openNearestMenu } from './ui/context-menu.ts';
@@ -60,7 +60,7 @@
     const own = workspace;
     return new ClusterNotices(all, () => clusters.find(own)?.name ?? 'The last cluster');
   });
-  const page: Page = untrack(() => {
+  const page: ClusterPageState = untrack(() => {
     const { workspaces: all } = owners;
     const production = new ProductionGuard(() => {
       const shown = all.find(workspace);
@@ -72,9 +72,9 @@
     const link = production.guard(linkForWorkspace(owners.link, workspace));
     const ownCluster = new ClusterState(link);
     const ownActions = new ClusterActions(ownCluster.bridge, notices, () => owners.router.route.screen === 'cluster');
-    const drills = new DrillFeed(link, owners.kept);
-    const probes = new ProbeFeed(link);
-    const generations = new GenerationRuns(ownCluster.bridge);
+    const drills = new DrillProgressTracker(link, owners.kept);
+    const probes = new ProbeProgressTracker(link);
+    const generations = new MessageGeneratorRuns(ownCluster.bridge);
     const own = { cluster: ownCluster, drills, probes, generations, screen: new ClusterUiState(), actions: ownActions };
     const clusterPreferences = new PreferenceStore({
       link: owners.link,
@@ -84,7 +84,7 @@
     return { ...owners, ...own, clusterPreferences, production, notices };
   });
   setPage(page);
-  setLateRefusalHandler((what, refusal) => page.notices.refused(what, refusal));
+  setFallbackErrorReporter((what, refusal) => page.notices.refused(what, refusal));
   setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
   // Start tracking now whether the user is using the keyboard or the mouse. A menu needs this to highlight its first

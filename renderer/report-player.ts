@@ -2,7 +2,7 @@
 // build/building/report-player.mjs bundles it.
 
 import { mount } from 'svelte';
-import type { ReplayRecord } from '../main/contract/drill-views.ts';
+import type { DrillReplayData } from '../main/contract/drill-views.ts';
 import ReportReplay from './features/stage/ReportReplay.svelte';
 
 /** The app's design tokens and base styles, inserted by the build. */
@@ -11,7 +11,7 @@ declare const __PLAYER_STYLES__: string;
 const host = document.getElementById('replay');
 const data = document.getElementById('replay-data')?.textContent;
 if (host !== null && data) {
-  const { run, startMs } = JSON.parse(data) as { run: ReplayRecord; startMs: number };
+  const { run, startMs } = JSON.parse(data) as { run: DrillReplayData; startMs: number };
   // Render the replay in a shadow root, so that its styles and the report's styles do not affect each other.
   const root = host.attachShadow({ mode: 'open' });
   root.append(Object.assign(document.createElement('style'), { textContent: __PLAYER_STYLES__ }));

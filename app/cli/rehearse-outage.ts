@@ -2,14 +2,14 @@
 // repeats the outage on a clone that has the suggested fix applied.
 
 import type { DrillProgress, DrillRunRecord } from '../../main/contract/drill-views.ts';
-import type { CheckReport } from '../../main/contract/findings.ts';
+import type { HealthCheckReport } from '../../main/contract/findings.ts';
 import type { RehearsalSubject } from '../../main/contract/rehearsal-views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { planRehearsal, type RehearsalPlan } from '../../main/host/rehearse/plan-rehearsal.ts';
 import { runRehearsal } from '../../main/host/rehearse/run-rehearsal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { rehearsalText } from '../../main/rehearsal/drills/report/rehearsal-report.ts';
-import { readReportPlayer } from '../../main/rehearsal/drills/report/replay.ts';
+import { readReportReplayScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { CommandConsole } from './console.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
@@ -18,7 +18,7 @@ import { writeFile } from './output/write-file.ts';
 
 export type RehearsalPlans = { readonly original: RehearsalPlan; readonly fixed: RehearsalPlan | null };
 
-export type RehearseOptions = {
+export type RehearsalRunOptions = {
   readonly io: CommandConsole;
   readonly isJson: boolean;
   /**
@@ -31,7 +31,7 @@ export type RehearseOptions = {
  * Plans the rehearsal and, if `withFix` is set, its repetition with the suggested fix. Both are planned up front, so
  * that a planning error is thrown before any broker starts.
  */
-export function planRehearsals(report: CheckReport, subject: RehearsalSubject, withFix: boolean): RehearsalPlans {
+export function planRehearsals(report: HealthCheckReport, subject: RehearsalSubject, withFix: boolean): RehearsalPlans {
   return {
     original: planRehearsal(report, subject, false),
     fixed: withFix ? planRehearsal(report, subject, true) : null,
@@ -43,7 +43,7 @@ export function planRehearsals(report: CheckReport, subject: RehearsalSubject, w
  * prediction, and the fields for the command's JSON output. If a signal cancels a run, removes its clone and throws
  * ClusterError.
  */
-export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearseOptions) {
+export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearsalRunOptions) {
   const { reportPath } = options;
   const controller = new AbortController();
   const end = listenForShutdownSignals();
@@ -51,7 +51,7 @@ export async function runRehearsals({ original, fixed }: RehearsalPlans, options
   const run = async (plan: RehearsalPlan, path: string | undefined) => {
     const record = await runPlan(plan, controller.signal, options);
     if (path !== undefined)
-      writeFile(path, renderHtmlReport(record, readReportPlayer(nodeRuntime().disk, drillDirectory)));
+      writeFile(path, renderHtmlReport(record, readReportReplayScript(nodeRuntime().disk, drillDirectory)));
     const { verdict } = record;
     return { passed: verdict?.passed === true, failure: verdict?.failure ?? null, ...verdict?.rehearsal };
   };
@@ -67,7 +67,7 @@ export async function runRehearsals({ original, fixed }: RehearsalPlans, options
 async function runPlan(
   plan: RehearsalPlan,
   signal: AbortSignal,
-  { io, isJson }: RehearseOptions,
+  { io, isJson }: RehearsalRunOptions,
 ): Promise<DrillRunRecord> {
   const note = (text: string): void => (isJson ? io.progress(text.trim()) : io.note(text));
   let notedSteps = 0;

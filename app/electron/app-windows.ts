@@ -1,12 +1,12 @@
 // Manages the app's windows. Each window shows one workspace, which is a saved cluster or connection. The workspace is
 // always read from the page's URL, because the user can switch workspaces inside a window.
 
-import { readRoute, type Route, writeRoute } from '../../renderer/state/route.ts';
+import { parseRouteHash, type Route, formatRouteHash } from '../../renderer/state/route.ts';
 import { AppWindow } from './app-window.ts';
-import type { ShellSettings } from './shell-settings.ts';
+import type { DesktopSettings } from './shell-settings.ts';
 
 export type AppWindowsOptions = {
-  readonly settings: ShellSettings;
+  readonly settings: DesktopSettings;
   readonly preload: string;
   /** The ID of the app's default cluster. A window shows this cluster when its URL names no workspace. */
   readonly homeId: string;
@@ -52,7 +52,7 @@ export class AppWindows {
   showCurrent(hash: string | null = null): void {
     const last = hash === null && this.#windows.size === 0 ? this.#options.lastRoute() : null;
     if (last === null) this.show(this.currentId, hash);
-    else this.show(last.workspace ?? this.#options.homeId, writeRoute(last));
+    else this.show(last.workspace ?? this.#options.homeId, formatRouteHash(last));
   }
 
   closeAll(): void {
@@ -82,12 +82,12 @@ export class AppWindows {
   }
 
   #workspaceOf({ hash }: AppWindow): string {
-    return readRoute(hash).workspace ?? this.#options.homeId;
+    return parseRouteHash(hash).workspace ?? this.#options.homeId;
   }
 
   /** Returns `hash` with its workspace replaced by `workspaceId`. */
   #addressOf(workspaceId: string, hash: string): string {
     const workspace = workspaceId === this.#options.homeId ? null : workspaceId;
-    return writeRoute({ ...readRoute(hash), workspace });
+    return formatRouteHash({ ...parseRouteHash(hash), workspace });
   }
 }

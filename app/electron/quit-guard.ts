@@ -6,10 +6,10 @@
 // respond.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
-import type { ShellSettings } from './shell-settings.ts';
+import type { DesktopSettings } from './shell-settings.ts';
 
 export type QuitGuardOptions = {
-  readonly settings: ShellSettings;
+  readonly settings: DesktopSettings;
   /** Returns the number of brokers that quitting would stop. */
   brokersUp(): number;
   /** Performs a controlled shutdown of every cluster. */

@@ -18,7 +18,7 @@ const placementsMax = 100;
 
 export type QuitChoice = 'ask' | 'stop' | 'keep';
 
-export class ShellSettings {
+export class DesktopSettings {
   readonly #path: string;
   readonly #homeId: string;
   readonly #placements = new Map<string, WindowPlacement>();

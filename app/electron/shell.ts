@@ -19,7 +19,7 @@ import { findDeepLink, drillFileRoute, projectFileRoute, type DeepLink } from '.
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
-import { ShellSettings } from './shell-settings.ts';
+import { DesktopSettings } from './shell-settings.ts';
 import { ClusterTray } from './tray.ts';
 import { AppUpdates } from './updates.ts';
 import { type WorkspaceAlert, WorkspaceAlerts } from './workspace-alerts.ts';
@@ -28,7 +28,7 @@ const kafkaDocumentation = 'https://kafka.apache.org/documentation/';
 
 export class DesktopShell {
   readonly #workspaces: Workspaces;
-  readonly #settings: ShellSettings;
+  readonly #settings: DesktopSettings;
   readonly #windows: AppWindows;
   readonly #statusTracker: ClusterStatusTracker;
   readonly #tray: ClusterTray;
@@ -44,7 +44,7 @@ export class DesktopShell {
     const { engine, workspaces, distDir } = options;
     this.#workspaces = workspaces;
     const { homeId } = workspaces;
-    const settings = new ShellSettings(join(app.getPath('userData'), 'shell.json'), homeId);
+    const settings = new DesktopSettings(join(app.getPath('userData'), 'shell.json'), homeId);
     this.#settings = settings;
     this.#windows = new AppWindows({
       settings,

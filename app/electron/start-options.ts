@@ -8,9 +8,9 @@ import { resolveDataDir } from '../cli/options.ts';
 import type { ParsedArguments } from '../cli/parse-options.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 
-export type StartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
+export type DesktopStartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
 
-export function parseStartOptions(args: readonly string[], defaultDataDir: string): StartOptions {
+export function parseStartOptions(args: readonly string[], defaultDataDir: string): DesktopStartOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
     options: commands.app.options,

@@ -31,11 +31,11 @@ import { createControllerRegistrationPublisher } from './registration/controller
 import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
-import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
+import { BrokerLifecycle, type BrokerLifecyclePhase } from './registration/lifecycle.ts';
 import { resolveListeners, type ResolvedListeners, type NodeListener } from './listeners/listener-config.ts';
 import { openLogDirectories } from './log-directory-startup.ts';
 import { type MaintenanceLoop, startMaintenance } from './maintenance.ts';
-import { startMetricsServer, type MetricsSources } from './metrics/metrics-page.ts';
+import { startMetricsServer, type MetricsPageSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { NodeServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
@@ -338,7 +338,7 @@ class BrokerNode implements RunningBroker {
     return apiVersionsRoute(listener, advertised, () => this.#loader.image, kraftVersion);
   }
 
-  #metricsSources(): MetricsSources {
+  #metricsSources(): MetricsPageSources {
     return {
       services: (readings) => this.#services.readMetrics(readings),
       metadata: () => ({
@@ -469,7 +469,7 @@ class BrokerNode implements RunningBroker {
   }
 }
 
-function phaseOf(phase: LifecyclePhase): BrokerPhase {
+function phaseOf(phase: BrokerLifecyclePhase): BrokerPhase {
   switch (phase) {
     case 'starting':
       return 'registering';

@@ -12,7 +12,7 @@ import { observeSyncProgress } from '../runtime/node/sync-progress.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import { startBroker, type RunningBroker } from './broker.ts';
-import { senderFromClientId, isFromBroker } from './listeners/connection-origin.ts';
+import { senderFromClientId, frameHasBrokerClientId } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
 import { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { adviceForFailure } from './failure-advice.ts';
@@ -76,7 +76,7 @@ const { runtime, apply, setPeerPorts, dropMessage, losePower } = createFaultyRun
   nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
   {
     neighbours: config.neighbours ?? [],
-    isFromBroker,
+    isFromBroker: frameHasBrokerClientId,
     block: blockProcess,
     messages: {
       senderOf: senderFromClientId,

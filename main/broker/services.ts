@@ -23,7 +23,7 @@ import { pushTelemetryApi } from '../wire/protocol/messages/push-telemetry.ts';
 import type { RaftNode } from './raft/raft-node.ts';
 import { ReplicaAssignmentQueue } from './replication/assignment-queue.ts';
 import { ImageBackedClusterMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
-import { NodeLeaderConnections } from './replication/node-leader-connections.ts';
+import { NetworkLeaderConnections } from './replication/node-leader-connections.ts';
 import { ReplicaManager } from './replication/replica-manager.ts';
 import type { DiskError, ProcessUsage, Runtime } from '../runtime/runtime.ts';
 import { AutoTopicCreation } from './topic-creation/auto-topic-creation.ts';
@@ -184,7 +184,7 @@ export class BrokerServices {
             timeoutMs: settings.number('controller.socket.timeout.ms'),
           }),
       },
-      connections: new NodeLeaderConnections(fetches, offsets, settings.number('replica.socket.timeout.ms')),
+      connections: new NetworkLeaderConnections(fetches, offsets, settings.number('replica.socket.timeout.ms')),
       journal,
       brokerEpoch,
       responseBytesMax: () => this.responseMemory.recordBudgetBytes,

@@ -31,7 +31,7 @@ export type TransactionalProducer = {
 };
 
 /** A partition to which a transactional batch will be appended. */
-export type TransactionalTarget = { readonly partition: Partition; readonly baseSequence: number };
+export type TransactionalAppendTarget = { readonly partition: Partition; readonly baseSequence: number };
 
 export type PartitionVerificationResult =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly guard: VerificationGuard | null }
@@ -85,7 +85,7 @@ export class TransactionVerification {
   verify(
     producer: TransactionalProducer,
     operation: TransactionVerificationMode,
-    targets: readonly TransactionalTarget[],
+    targets: readonly TransactionalAppendTarget[],
     waits: boolean,
   ): PartitionVerificationResult[] | Promise<PartitionVerificationResult[]> {
     const found = targets.map((target) => start(producer, operation, target));
@@ -96,7 +96,7 @@ export class TransactionVerification {
   async #confirm(
     producer: TransactionalProducer,
     operation: TransactionVerificationMode,
-    targets: readonly TransactionalTarget[],
+    targets: readonly TransactionalAppendTarget[],
     begun: PartitionVerificationResult[],
     waits: boolean,
   ): Promise<PartitionVerificationResult[]> {
@@ -216,7 +216,7 @@ export function toProduceVerificationError(
 }
 
 function partitionsToVerify(
-  targets: readonly TransactionalTarget[],
+  targets: readonly TransactionalAppendTarget[],
   found: readonly PartitionVerificationResult[],
 ): TransactionPartitions {
   const requested = new Map<string, Set<number>>();
@@ -230,7 +230,7 @@ function partitionsToVerify(
 function start(
   { producerId, producerEpoch }: TransactionalProducer,
   operation: TransactionVerificationMode,
-  { partition, baseSequence }: TransactionalTarget,
+  { partition, baseSequence }: TransactionalAppendTarget,
 ): PartitionVerificationResult {
   const { log } = partition;
   const adds = operation === 'add';

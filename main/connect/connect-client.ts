@@ -2,7 +2,7 @@
 // rebalances, but never repeats a change that may have been applied.
 
 import type * as v from 'valibot';
-import { validateConnectorName, type ConnectAccess } from '../contract/connect-views.ts';
+import { validateConnectorName, type ConnectSettingsWithSecrets } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import {
   resolveRegistryEndpoint,
@@ -25,7 +25,7 @@ import { parseResponse } from './responses.ts';
 
 export const connectServiceName: HttpServiceName = { noun: 'Connect worker', code: 'CONNECT' };
 
-export type ConnectOptions = ConnectAccess & {
+export type ConnectOptions = ConnectSettingsWithSecrets & {
   /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;

@@ -2,7 +2,7 @@
 // read. The file is separate from the cluster's own settings, so that it can change while the cluster runs.
 
 import * as v from 'valibot';
-import type { ConnectAccess, ConnectSecrets, ConnectSettings } from '../contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets, ConnectSecrets, ConnectSettings } from '../contract/connect-views.ts';
 import { usesTls, type ConnectionSecrets, type ExternalSettings } from '../contract/connection-views.ts';
 import { connectAccessSchema } from '../contract/endpoints/workspaces.ts';
 import { canReuseRegistrySecrets } from '../contract/registry-settings.ts';
@@ -17,7 +17,7 @@ const connectFilePath = (directory: string): string => `${directory}/highwater/c
  * Reads a cluster's saved Connect settings and secrets. Returns null if the cluster has no Connect address. Throws
  * ClusterError if the file is corrupted.
  */
-export function readConnectAccess(disk: Disk, directory: string): ConnectAccess | null {
+export function readConnectAccess(disk: Disk, directory: string): ConnectSettingsWithSecrets | null {
   const path = connectFilePath(directory);
   if (!disk.exists(path)) return null;
   try {
@@ -33,7 +33,7 @@ export function readConnectAccess(disk: Disk, directory: string): ConnectAccess 
   }
 }
 
-export function writeConnectAccess(disk: Disk, directory: string, access: ConnectAccess | null): void {
+export function writeConnectAccess(disk: Disk, directory: string, access: ConnectSettingsWithSecrets | null): void {
   if (access === null) return disk.remove(connectFilePath(directory));
   disk.makeDirectory(`${directory}/highwater`);
   disk.writeFileAtomic(connectFilePath(directory), new TextEncoder().encode(JSON.stringify(access)));
@@ -58,8 +58,8 @@ export function toHttpTlsSettings(
 export function mergeSavedConnectSecrets(
   settings: ConnectSettings,
   given: { readonly [Name in keyof ConnectSecrets]?: string | null | undefined },
-  saved: ConnectAccess | null,
-): ConnectAccess {
+  saved: ConnectSettingsWithSecrets | null,
+): ConnectSettingsWithSecrets {
   const resolve = (name: keyof ConnectSecrets, noun: string, isUsed: boolean): string | null => {
     if (!isUsed) return null;
     if (given[name] !== undefined) return given[name];

@@ -2,14 +2,14 @@
 // while the cluster runs. The client is loaded only for clusters that have a Connect address.
 
 import { endpointEffect } from '../contract/changes.ts';
-import type { ConnectAccess } from '../contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets } from '../contract/connect-views.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ConnectOptions } from './connect-client.ts';
 import type { ConnectHandlers, ConnectEndpoint } from './open-connect.ts';
 
 export function createConnectHandlers(
-  readAccess: () => ConnectAccess | null,
+  readAccess: () => ConnectSettingsWithSecrets | null,
   environment: Pick<ConnectOptions, 'clock' | 'clusterTls'>,
 ): ConnectHandlers {
   let opened: { readonly key: string; readonly handlers: Promise<ConnectHandlers> } | null = null;

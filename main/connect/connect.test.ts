@@ -8,7 +8,7 @@ import {
   type RecordedConnectorStatus,
 } from '../../tests/support/connect/recorded-worker.ts';
 import { findRecordedExchange } from '../../tests/support/connect/recordings.ts';
-import type { ConnectAccess, ConnectSettings } from '../contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets, ConnectSettings } from '../contract/connect-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { createConnectHandlers } from './connect-handlers.ts';
 import { testConnectWorkers } from './test-connect.ts';
@@ -21,7 +21,10 @@ beforeEach(async () => {
 afterEach(() => Promise.all([worker.stop(), other.stop()]));
 
 const environment = { clock: nodeRuntime().clock, clusterTls: null };
-const accessTo = (settings: Partial<ConnectSettings> = {}, password: string | null = null): ConnectAccess => ({
+const accessTo = (
+  settings: Partial<ConnectSettings> = {},
+  password: string | null = null,
+): ConnectSettingsWithSecrets => ({
   settings: { url: `${worker.url},${other.url}`, login: 'none', user: '', readOnly: false, ...settings },
   secrets: { password, privateKey: null },
 });
@@ -330,7 +333,7 @@ test('the connection test of a secured worker reports a missing CA certificate o
   worker = await FakeConnectWorker.start({ cert: broker.certificate, key: broker.privateKey });
   worker.authorization = `Basic ${btoa('ann:hush')}`;
   const tls = { authority: authority.certificate, certificate: null };
-  const messageOf = async (access: ConnectAccess) =>
+  const messageOf = async (access: ConnectSettingsWithSecrets) =>
     (await testConnectWorkers({ ...access, ...environment }))[0]?.message;
   expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that authority to the worker’s certificates');
   expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('rejected the login');

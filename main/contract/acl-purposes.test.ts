@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { buildAclEntries, type AclRequest } from './acl-purposes.ts';
+import { buildAclEntries, type AclEntrySpec } from './acl-purposes.ts';
 
-const baseRequest: AclRequest = {
+const baseRequest: AclEntrySpec = {
   purpose: 'produce',
   principal: 'alice',
   host: '',
@@ -11,7 +11,7 @@ const baseRequest: AclRequest = {
   transactionalId: '',
   single: { operation: 'Delete', resourceType: 'topic', permission: 'deny' },
 };
-const lines = (change: Partial<AclRequest>): readonly string[] =>
+const lines = (change: Partial<AclEntrySpec>): readonly string[] =>
   buildAclEntries({ ...baseRequest, ...change }).map(
     ({ principal, host, operation, resourceType, resourceName, patternType }) =>
       `${principal} from ${host}: ${operation} on ${resourceType} ${resourceName} (${patternType})`,

@@ -19,7 +19,7 @@ export const operationsByResource: Readonly<Record<Exclude<AclView['resourceType
 };
 export const clusterResourceName = 'kafka-cluster';
 
-export type AclRequest = {
+export type AclEntrySpec = {
   readonly purpose: AclPurpose;
   readonly principal: string;
   readonly host: string;
@@ -36,7 +36,7 @@ export type AclRequest = {
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };
 
-export function buildAclEntries(request: AclRequest): readonly AclView[] {
+export function buildAclEntries(request: AclEntrySpec): readonly AclView[] {
   const { purpose, isPrefix, topic, group, transactionalId } = request;
   const principal = request.principal.trim();
   const common = {

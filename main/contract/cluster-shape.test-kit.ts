@@ -5,10 +5,10 @@ import { coordinatorPartition } from '../wire/protocol/partitioning.ts';
 import type {
   ClusterShape,
   ConfigValues,
-  ShapeBroker,
-  ShapeGroup,
-  ShapePartition,
-  ShapeTopic,
+  ClusterShapeBroker,
+  ClusterShapeGroup,
+  ClusterShapePartition,
+  ClusterShapeTopic,
 } from './cluster-shape.ts';
 
 const offsetsPartitions = 3;
@@ -18,7 +18,11 @@ const rotations = [
   [3, 1, 2],
 ];
 
-export function brokerShape(id: number, rack: string | null, overrides: Partial<ShapeBroker> = {}): ShapeBroker {
+export function brokerShape(
+  id: number,
+  rack: string | null,
+  overrides: Partial<ClusterShapeBroker> = {},
+): ClusterShapeBroker {
   return {
     id,
     rack,
@@ -40,7 +44,7 @@ export function brokerShape(id: number, rack: string | null, overrides: Partial<
  * A partition in a test: either a list of replicas that are all in sync, or an object with `replicas` and any other
  * fields to override.
  */
-type PartitionInput = readonly number[] | (Partial<ShapePartition> & Pick<ShapePartition, 'replicas'>);
+type PartitionInput = readonly number[] | (Partial<ClusterShapePartition> & Pick<ClusterShapePartition, 'replicas'>);
 
 /**
  * Builds a topic with the given explicit settings. The `min.insync.replicas` that it inherits from the cluster is 2.
@@ -49,7 +53,7 @@ export function topicShape(
   name: string,
   partitions: readonly PartitionInput[] = rotations,
   settings: ConfigValues = {},
-): ShapeTopic {
+): ClusterShapeTopic {
   const effectiveSettings: ConfigValues = {
     'cleanup.policy': 'delete',
     'message.timestamp.type': 'CreateTime',
@@ -68,7 +72,7 @@ export function topicShape(
     allowsUncleanElection: effectiveSettings['unclean.leader.election.enable'] === 'true',
     partitions: partitions.map((input, partition) => {
       const given = 'replicas' in input ? input : { replicas: input };
-      const { inSyncReplicas = given.replicas }: Partial<ShapePartition> = given;
+      const { inSyncReplicas = given.replicas }: Partial<ClusterShapePartition> = given;
       return {
         partition,
         leader: inSyncReplicas[0] ?? -1,
@@ -91,9 +95,9 @@ export function topicShape(
  */
 export function groupShape(
   groupId: string,
-  topics: readonly ShapeTopic[],
-  overrides: Partial<ShapeGroup> = {},
-): ShapeGroup {
+  topics: readonly ClusterShapeTopic[],
+  overrides: Partial<ClusterShapeGroup> = {},
+): ClusterShapeGroup {
   const names = topics.map(({ name }) => name).sort();
   const partitionOfGroup = coordinatorPartition(groupId, offsetsPartitions);
   return {

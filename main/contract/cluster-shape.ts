@@ -7,9 +7,9 @@ export type ClusterShape = {
   readonly clusterId: string | null;
   readonly readWallMs: number;
   /** Sorted by id. Includes brokers that are down, if they are still registered or hold a replica. */
-  readonly brokers: readonly ShapeBroker[];
+  readonly brokers: readonly ClusterShapeBroker[];
   /** Null if the quorum could not be described, or if the cluster uses ZooKeeper. */
-  readonly quorum: ShapeQuorum | null;
+  readonly quorum: ClusterShapeQuorum | null;
   /**
    * Present if brokers respond but no active controller does. The metadata may then be out of date, so a dead broker
    * may still be listed as live and in sync.
@@ -18,15 +18,15 @@ export type ClusterShape = {
   /** Whether the cluster tracks eligible leader replicas (KIP-966). */
   readonly isElrEnabled: boolean | null;
   /** Sorted by name, including the internal topics. */
-  readonly topics: readonly ShapeTopic[];
+  readonly topics: readonly ClusterShapeTopic[];
   /** Sorted by id. */
-  readonly groups: readonly ShapeGroup[];
-  readonly gaps: readonly ShapeGap[];
+  readonly groups: readonly ClusterShapeGroup[];
+  readonly gaps: readonly MissingClusterData[];
 };
 
 export type ConfigValues = Readonly<Record<string, string>>;
 
-export type ShapeBroker = {
+export type ClusterShapeBroker = {
   readonly id: number;
   /** Null if the broker has no rack, or if `isRackKnown` is false. */
   readonly rack: string | null;
@@ -42,13 +42,13 @@ export type ShapeBroker = {
    * be unreachable only from this client.
    */
   readonly isUnreachable?: true;
-  /** The effective values of the settings in `shapeBrokerSettings`. */
+  /** The effective values of the settings in `clusterShapeBrokerSettingNames`. */
   readonly settings: ConfigValues | null;
-  readonly logDirs: readonly ShapeLogDir[] | null;
+  readonly logDirs: readonly ClusterShapeLogDir[] | null;
 };
 
 /** The broker settings that are included in a ClusterShape. None of them is a secret, an address or a path. */
-export const shapeBrokerSettings = [
+export const clusterShapeBrokerSettingNames = [
   'auto.create.topics.enable',
   'default.replication.factor',
   'min.insync.replicas',
@@ -64,7 +64,7 @@ export const shapeBrokerSettings = [
   'unclean.leader.election.enable',
 ] as const;
 
-export type ShapeLogDir = {
+export type ClusterShapeLogDir = {
   readonly path: string;
   /** Kafka's error name, or null if the directory is healthy. */
   readonly error: string | null;
@@ -74,7 +74,7 @@ export type ShapeLogDir = {
   readonly replicaBytes: number;
 };
 
-export type ShapeQuorum = {
+export type ClusterShapeQuorum = {
   readonly leaderId: number;
   /**
    * The quorum's voters. A voter whose id is not a broker id is a dedicated controller, and Kafka does not report its
@@ -83,7 +83,7 @@ export type ShapeQuorum = {
   readonly voters: readonly { readonly id: number; readonly isCaughtUp: boolean }[];
 };
 
-export type ShapeTopic = {
+export type ClusterShapeTopic = {
   readonly name: string;
   /** The topic id. It is all zeros for Kafka versions before 2.8, which have no topic ids. */
   readonly topicId?: string;
@@ -101,10 +101,10 @@ export type ShapeTopic = {
   /** The effective `unclean.leader.election.enable`. */
   readonly allowsUncleanElection: boolean | null;
   /** Indexed by partition number. */
-  readonly partitions: readonly ShapePartition[];
+  readonly partitions: readonly ClusterShapePartition[];
 };
 
-export type ShapePartition = {
+export type ClusterShapePartition = {
   readonly partition: number;
   /** −1 if the partition is offline. */
   readonly leader: number;
@@ -122,7 +122,7 @@ export type ShapePartition = {
   readonly sizeBytes: number | null;
 };
 
-export type ShapeGroup = {
+export type ClusterShapeGroup = {
   readonly groupId: string;
   readonly type: 'classic' | 'consumer' | 'share' | 'streams';
   /** For example `consumer` or `connect`. Empty for a group that only stores offsets and has never had a member. */
@@ -140,16 +140,16 @@ export type ShapeGroup = {
   /** The partitions that are assigned to any member. */
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
   /** The committed offsets. For a share group, these are the start offsets. */
-  readonly offsets: readonly ShapeOffset[] | null;
+  readonly offsets: readonly ClusterShapeGroupOffset[] | null;
 };
 
-export type ShapeOffset = { readonly topic: string; readonly partition: number; readonly offset: number };
+export type ClusterShapeGroupOffset = { readonly topic: string; readonly partition: number; readonly offset: number };
 
 /**
  * The kinds of cluster data that are fetched separately. Any of them can be missing from a ClusterShape while the
  * others are present.
  */
-export type ShapePart =
+export type ClusterDataKind =
   /** Used when entire topics may be missing from the topic list. */
   | 'topics'
   | 'topic-settings'
@@ -169,7 +169,7 @@ export type ShapePart =
  * A kind of cluster data that could not be read, with the reason. There is one entry for each combination of `part` and
  * reason.
  */
-export type ShapeGap<Part extends string = ShapePart> = {
+export type MissingClusterData<Part extends string = ClusterDataKind> = {
   readonly part: Part;
   readonly reason: string;
   /**

@@ -13,7 +13,7 @@ export type ConnectSecrets = {
   readonly privateKey: string | null;
 };
 
-export type ConnectAccess = { readonly settings: ConnectSettings; readonly secrets: ConnectSecrets };
+export type ConnectSettingsWithSecrets = { readonly settings: ConnectSettings; readonly secrets: ConnectSecrets };
 
 /** The result of testing one address. */
 export type ConnectWorkerTestResult = {

@@ -417,7 +417,7 @@ export type DrillRunRecord = DrillRunView & {
 };
 
 /** The fields of a finished run that are needed to replay its animation. HTML reports embed them. */
-export type ReplayRecord = Pick<
+export type DrillReplayData = Pick<
   DrillRunRecord,
   'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
 > & { readonly verdict: Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers'> | null };

@@ -3,7 +3,7 @@
 import type { ClusterShape, ConfigValues } from './cluster-shape.ts';
 
 /** The display name of each health check, by id. The checks for the most harmful problems come first. */
-export const checkNames = {
+export const healthCheckNames = {
   'unsafe-to-stop': 'Brokers that are not safe to stop',
   'single-replica': 'Topics with one replica',
   'restart-stops-writes': 'Topics that cannot lose a replica',
@@ -21,7 +21,7 @@ export const checkNames = {
   'timestamps-defeat-retention': 'Record timestamps',
 } as const;
 
-export type CheckId = keyof typeof checkNames;
+export type HealthCheckId = keyof typeof healthCheckNames;
 
 /**
  * The severity levels, highest first:
@@ -39,7 +39,7 @@ export type Finding = {
    * same id in every report.
    */
   readonly id: string;
-  readonly check: CheckId;
+  readonly check: HealthCheckId;
   readonly level: FindingLevel;
   /** One line without a full stop, such as "3 topics have only one replica". */
   readonly title: string;
@@ -52,7 +52,7 @@ export type Finding = {
   readonly details: readonly string[];
   /** An outage that demonstrates the finding, or null if the finding is not about an outage. */
   readonly outage: { readonly brokers: readonly number[]; readonly rack: string | null } | null;
-  readonly fix: Fix;
+  readonly fix: HealthFindingFix;
 };
 
 export type AffectedResources = {
@@ -63,7 +63,7 @@ export type AffectedResources = {
   readonly brokers: readonly number[];
 };
 
-export type Fix = {
+export type HealthFindingFix = {
   readonly text: string;
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
@@ -71,13 +71,13 @@ export type Fix = {
    * The same fix as `commands`, as a list of actions that a program applies in order. A reassignment must finish before
    * the next action starts. Empty if the fix needs a decision or a change outside the cluster.
    */
-  readonly actions: readonly FixAction[];
+  readonly actions: readonly HealthFindingFixAction[];
 };
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
 /** One step of a finding's fix, in a form that a program can apply. */
-export type FixAction =
+export type HealthFindingFixAction =
   /** Applied with the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
   /** Applied with the `topic.alterConfigs` endpoint. */
@@ -98,7 +98,7 @@ export type UncheckedData = {
    * The kind of missing data, such as `topic-settings`. Several entries can have the same id if their reasons differ.
    */
   readonly id: string;
-  readonly checks: readonly CheckId[];
+  readonly checks: readonly HealthCheckId[];
   /** The display name of the missing data, such as "Topic settings". */
   readonly what: string;
   readonly reason: string;
@@ -108,11 +108,11 @@ export type UncheckedData = {
   readonly level: FindingLevel;
 };
 
-export type CheckReport = {
+export type HealthCheckReport = {
   readonly shape: ClusterShape;
   /** The findings, most severe first. */
   readonly findings: readonly Finding[];
   readonly notChecked: readonly UncheckedData[];
   /** The checks that ran completely and found nothing. */
-  readonly passed: readonly CheckId[];
+  readonly passed: readonly HealthCheckId[];
 };

@@ -14,7 +14,7 @@ export type OutageOutcome = {
   readonly quorumLost: boolean | null;
 };
 
-export type OutcomeListName = Exclude<keyof OutageOutcome, 'quorumLost'>;
+export type OutageOutcomeListName = Exclude<keyof OutageOutcome, 'quorumLost'>;
 
 export type RehearsalDifference = {
   readonly field: keyof OutageOutcome;
@@ -32,7 +32,7 @@ export type RehearsalResult = {
   /** The outcome measured with requests to the clone. Null if the run ended before the measurement. */
   readonly observed: OutageOutcome | null;
   /** The reason that the clone gave for each observed failure, such as NOT_ENOUGH_REPLICAS. */
-  readonly responses: Readonly<Record<OutcomeListName, Readonly<Record<string, string>>>>;
+  readonly responses: Readonly<Record<OutageOutcomeListName, Readonly<Record<string, string>>>>;
   /**
    * The cases in which the observed outcome differs from the prediction. An outcome that was predicted as unknown never
    * counts as a difference.

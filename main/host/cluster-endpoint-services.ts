@@ -19,7 +19,7 @@ import { addController, upgradeToDynamicQuorum, removeController } from '../clus
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
-import { Messages } from '../cluster/messages/messages.ts';
+import { MessageEndpointHandlers } from '../cluster/messages/messages.ts';
 import type { SchemaRegistryProvider } from '../cluster/messages/schema-cache.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
@@ -53,7 +53,7 @@ export class ClusterEndpointServices {
   readonly #readingClient: ClusterClient;
   readonly #admin: ClusterAdmin;
   readonly #topics: TopicAdmin;
-  readonly #messages: Messages;
+  readonly #messages: MessageEndpointHandlers;
   readonly #logs: ReplicaLogHandlers;
   readonly #samples = new ClusterSampler();
   readonly #groups: GroupAdmin;
@@ -84,7 +84,7 @@ export class ClusterEndpointServices {
       },
       lastEndOf: (topic, partition) => supervisor.view.lastEndOf(topic, partition),
     });
-    this.#messages = new Messages(this.#readingClient, runtime, options.registry);
+    this.#messages = new MessageEndpointHandlers(this.#readingClient, runtime, options.registry);
     const inspector = new SegmentInspector(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId));
     this.#logs = new ReplicaLogHandlers(this.#client, inspector, (topic, partition) =>
       supervisor.view.replicasOf(topic, partition),

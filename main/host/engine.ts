@@ -28,7 +28,7 @@ import type { DrillEnvironment, ProgramSetup } from '../rehearsal/drill-environm
 import type {
   ClusterRequirements,
   TemporaryCluster,
-  StartTemporaryCluster,
+  TemporaryClusterFactory,
 } from '../rehearsal/drills/fresh-cluster.ts';
 import { createFaultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
@@ -38,7 +38,7 @@ import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
-import { createStartupTopics, type StartupTopics } from '../cluster/topics/first-topics.ts';
+import { createStartupTopics, type StartupTopicOptions } from '../cluster/topics/first-topics.ts';
 import type { ProjectStartOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import type { ProjectRun } from './project/project-run.ts';
@@ -55,7 +55,7 @@ import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
-  readonly firstTopics?: StartupTopics;
+  readonly firstTopics?: StartupTopicOptions;
   /** A project file to apply before the start completes. Rate-limited seeding continues in the background. */
   readonly project?: ProjectStartOptions;
 };
@@ -99,7 +99,7 @@ export class Engine implements HostedCluster {
    * may have changed.
    */
   readonly #renewedUsers: readonly string[];
-  readonly #firstTopics: StartupTopics;
+  readonly #firstTopics: StartupTopicOptions;
   readonly #project: ProjectStartOptions | null;
   #projectRun: ProjectRun | null = null;
   #projectReport: ProjectReport | null = null;
@@ -168,7 +168,7 @@ export class Engine implements HostedCluster {
         push: (to, payload) => this.#pushes.push(`requests.${to}`, payload),
       },
     });
-    const openCluster: StartTemporaryCluster = (needs) =>
+    const openCluster: TemporaryClusterFactory = (needs) =>
       Engine.openFresh(needs, { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript });
     this.#drills = new DrillHost({
       runtime,

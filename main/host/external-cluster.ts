@@ -19,7 +19,7 @@ import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
 import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
-import { Messages } from '../cluster/messages/messages.ts';
+import { MessageEndpointHandlers } from '../cluster/messages/messages.ts';
 import { describeQuorum } from '../cluster/quorum/quorum-admin.ts';
 import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
@@ -246,7 +246,7 @@ export class ExternalCluster implements HostedCluster {
   #ownHandlers(): Partial<EndpointHandlers> {
     const { view } = this.#watcher;
     const client = this.#client;
-    const messages = new Messages(this.#readingClient, this.#runtime, () => this.#schemas);
+    const messages = new MessageEndpointHandlers(this.#readingClient, this.#runtime, () => this.#schemas);
     const { 'broker.logTail': _, ...inspection } = new BrokerInspectionHandlers(
       client,
       this.#runtime,

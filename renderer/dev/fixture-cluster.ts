@@ -3,15 +3,15 @@
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { handleFixtureFaultRequest } from './fixture-faults.ts';
-import { FixtureData } from './fixture-data.ts';
+import { FixtureTopicEndpoints } from './fixture-data.ts';
 import { buildFixtureWorkspaceList } from './fixture-workspaces.ts';
 import { FixturePreferences } from './fixture-preferences.ts';
 import { FixtureTraffic } from './fixture-traffic.ts';
 import { FixtureViews } from './fixture-views.ts';
 import {
   electionTimeoutMs,
-  FixtureRefusal,
-  FixtureWorld,
+  FixtureRequestError,
+  FixtureClusterState,
   type FixtureGroup,
   type FixturePartition,
   findReplica,
@@ -24,17 +24,17 @@ const sessionTimeoutMs = 1_000;
 const workMs = 50;
 
 export class FixtureCluster {
-  readonly #world: FixtureWorld;
+  readonly #world: FixtureClusterState;
   readonly #views: FixtureViews;
   readonly #traffic: FixtureTraffic;
-  readonly #data: FixtureData;
+  readonly #data: FixtureTopicEndpoints;
   readonly #preferences = new FixturePreferences();
 
   constructor(scenario: FixtureScenario, wallMs: number) {
-    this.#world = new FixtureWorld(scenario, wallMs);
+    this.#world = new FixtureClusterState(scenario, wallMs);
     this.#views = new FixtureViews(this.#world);
     this.#traffic = new FixtureTraffic(this.#world, this.#views);
-    this.#data = new FixtureData(this.#world);
+    this.#data = new FixtureTopicEndpoints(this.#world);
   }
 
   /** Advances the clock by `stepMs` and returns the resulting delta. */
@@ -108,7 +108,7 @@ export class FixtureCluster {
     if (endpoint === 'broker.powerLoss') return this.#kill(brokerId);
     if (endpoint.startsWith('fault.')) return handleFixtureFaultRequest(this.#world, endpoint, input);
     if (/^(topic|partitions?|segment|messages)\./.test(endpoint)) return this.#data.request(endpoint, input);
-    throw new FixtureRefusal({ code: 'UNKNOWN_ENDPOINT', message: `There is no ${endpoint}.`, advice: null });
+    throw new FixtureRequestError({ code: 'UNKNOWN_ENDPOINT', message: `There is no ${endpoint}.`, advice: null });
   }
 
   snapshot(): { number: number; view: ClusterView } {
@@ -373,7 +373,7 @@ export class FixtureCluster {
   #start(id: number): null {
     const broker = this.#world.broker(id);
     if (broker.process === 'running')
-      throw new FixtureRefusal({ code: 'ALREADY_RUNNING', message: `Broker ${id} already runs.`, advice: null });
+      throw new FixtureRequestError({ code: 'ALREADY_RUNNING', message: `Broker ${id} already runs.`, advice: null });
     Object.assign(broker, {
       process: 'starting',
       pid: 43_000 + Math.floor(this.#world.chance() * 900),
@@ -470,14 +470,14 @@ export class FixtureCluster {
     const partition = this.#world.partitions.find((other) => other.topic === topic && other.partition === number);
     const preferred = partition?.replicas[0]?.brokerId ?? -1;
     if (!partition || !partition.isr.includes(preferred) || !this.#world.alive(preferred)) {
-      throw new FixtureRefusal({
+      throw new FixtureRequestError({
         code: 'PREFERRED_LEADER_NOT_AVAILABLE',
         message: `The preferred leader of ${topic}-${number}, broker ${preferred}, is not in its ISR.`,
         advice: 'Start that broker and wait until it has caught up.',
       });
     }
     if (partition.leader === preferred)
-      throw new FixtureRefusal({
+      throw new FixtureRequestError({
         code: 'ELECTION_NOT_NEEDED',
         message: `Broker ${preferred} already leads ${topic}-${number}.`,
         advice: null,
@@ -495,20 +495,20 @@ export class FixtureCluster {
     const topic = String(input['topic']);
     const replicationFactor = Number(input['replicationFactor']);
     if (!/^[a-zA-Z0-9._-]+$/.test(topic))
-      throw new FixtureRefusal({
+      throw new FixtureRequestError({
         code: 'INVALID_TOPIC_EXCEPTION',
         message: `Topic name is invalid: '${topic}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`,
         advice: null,
       });
     if (this.#world.topics.some((other) => other.topic === topic))
-      throw new FixtureRefusal({
+      throw new FixtureRequestError({
         code: 'TOPIC_ALREADY_EXISTS',
         message: `Topic '${topic}' already exists.`,
         advice: 'Choose another name, or delete that topic first.',
       });
     const alive = this.#world.brokers.filter((broker) => broker.registration === 'active').length;
     if (replicationFactor > alive)
-      throw new FixtureRefusal({
+      throw new FixtureRequestError({
         code: 'INVALID_REPLICATION_FACTOR',
         message: `Unable to replicate the partition ${replicationFactor} time(s): The target replication factor of ${replicationFactor} cannot be reached because only ${alive} broker(s) are registered.`,
         advice: `Use ${alive} or less, or start more brokers.`,
@@ -516,7 +516,7 @@ export class FixtureCluster {
     const configs = (input['configs'] ?? {}) as Record<string, string>;
     for (const name of Object.keys(configs)) {
       if (!/^[a-z.]+$/.test(name) || name === 'nonsense')
-        throw new FixtureRefusal({
+        throw new FixtureRequestError({
           code: 'INVALID_CONFIG',
           message: `Unknown topic config name: ${name}`,
           advice: null,

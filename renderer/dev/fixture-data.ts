@@ -21,7 +21,7 @@ import { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { Disk } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { FixtureRefusal, type FixtureWorld, type FixturePartition, findReplica } from './fixture-world.ts';
+import { FixtureRequestError, type FixtureClusterState, type FixturePartition, findReplica } from './fixture-world.ts';
 
 const recordsPerBatch = 6;
 /** The simulated segment files of a partition hold at most this many records. */
@@ -32,8 +32,8 @@ const moveMs = 2500;
 
 type Input = Record<string, unknown>;
 
-export class FixtureData {
-  readonly #world: FixtureWorld;
+export class FixtureTopicEndpoints {
+  readonly #world: FixtureClusterState;
   readonly #overrides = new Map<string, Map<string, string>>([['orders', new Map([['retention.ms', '172800000']])]]);
   readonly #disk: Disk;
   readonly #inspector: SegmentInspector;
@@ -41,7 +41,7 @@ export class FixtureData {
   /** Records produced through the page. They replace the generated records at the same offsets. */
   readonly #produced = new Map<string, { key: Buffer | null; value: Buffer | null }>();
 
-  constructor(world: FixtureWorld) {
+  constructor(world: FixtureClusterState) {
     this.#world = world;
     this.#disk = new SimulatedWorld({ seed: 1 }).runtimeFor(1).disk;
     this.#inspector = new SegmentInspector(this.#disk, (id) => [`/clusters/default/node-${id}`]);
@@ -499,6 +499,6 @@ function problemOf(expression: string): string | null {
   }
 }
 
-function refusal(code: string, message: string): FixtureRefusal {
-  return new FixtureRefusal({ code, message, advice: null });
+function refusal(code: string, message: string): FixtureRequestError {
+  return new FixtureRequestError({ code, message, advice: null });
 }

@@ -1,10 +1,10 @@
 // Adds and clears the fixture cluster's faults. They are only listed and have no effect on its traffic.
 
 import type { Fault } from '../../main/contract/views.ts';
-import { FixtureRefusal, type FixtureWorld } from './fixture-world.ts';
+import { FixtureRequestError, type FixtureClusterState } from './fixture-world.ts';
 
 export function handleFixtureFaultRequest(
-  world: FixtureWorld,
+  world: FixtureClusterState,
   endpoint: string,
   input: Record<string, unknown>,
 ): unknown {
@@ -28,7 +28,7 @@ export function handleFixtureFaultRequest(
   }
   const gone = world.faults.filter((each) => endpoint === 'fault.clearAll' || each.id === input['faultId']);
   if (endpoint === 'fault.clear' && gone.length === 0)
-    throw new FixtureRefusal({ code: 'UNKNOWN_FAULT', message: 'There is no such fault.', advice: null });
+    throw new FixtureRequestError({ code: 'UNKNOWN_FAULT', message: 'There is no such fault.', advice: null });
   world.faults = world.faults.filter((each) => !gone.includes(each));
   for (const { id, fault } of gone)
     world.record('supervisor', { kind: 'fault.cleared', faultId: id, fault }, 'request: fault.clear');

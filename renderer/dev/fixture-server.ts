@@ -7,7 +7,7 @@ import { extname, join, normalize } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts';
 import { FixtureCluster } from './fixture-cluster.ts';
-import { FixtureRefusal, type FixtureScenario } from './fixture-world.ts';
+import { FixtureRequestError, type FixtureScenario } from './fixture-world.ts';
 
 /**
  * The interval between cluster updates. It is longer than the real engine's, because each update makes the page redraw
@@ -98,7 +98,9 @@ export async function startFixtureServer(
       send({ type: 'answer', id: message.id, output });
     } catch (error) {
       const refusal =
-        error instanceof FixtureRefusal ? error.refusal : { code: 'FIXTURE', message: String(error), advice: null };
+        error instanceof FixtureRequestError
+          ? error.refusal
+          : { code: 'FIXTURE', message: String(error), advice: null };
       send({ type: 'refusal', id: message.id, refusal });
     }
   }

@@ -2,7 +2,7 @@
 
 import type { FixtureViews } from './fixture-views.ts';
 import {
-  type FixtureWorld,
+  type FixtureClusterState,
   type FixtureGroup,
   type FixturePartition,
   findReplica,
@@ -10,10 +10,10 @@ import {
 } from './fixture-world.ts';
 
 export class FixtureTraffic {
-  readonly #world: FixtureWorld;
+  readonly #world: FixtureClusterState;
   readonly #views: FixtureViews;
 
-  constructor(world: FixtureWorld, views: FixtureViews) {
+  constructor(world: FixtureClusterState, views: FixtureViews) {
     this.#world = world;
     this.#views = views;
   }

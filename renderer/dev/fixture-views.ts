@@ -11,7 +11,7 @@ import type {
 import {
   type FixtureBroker,
   electionTimeoutMs,
-  type FixtureWorld,
+  type FixtureClusterState,
   type FixtureGroup,
   type FixturePartition,
   findReplica,
@@ -19,9 +19,9 @@ import {
 } from './fixture-world.ts';
 
 export class FixtureViews {
-  readonly #world: FixtureWorld;
+  readonly #world: FixtureClusterState;
 
-  constructor(world: FixtureWorld) {
+  constructor(world: FixtureClusterState) {
     this.#world = world;
   }
 

@@ -50,7 +50,7 @@ export type FixtureGroup = {
 export const electionTimeoutMs = 600;
 export const workloadTopic = 'highwater.demo';
 
-export class FixtureRefusal extends Error {
+export class FixtureRequestError extends Error {
   readonly refusal: ErrorResponse;
   constructor(refusal: ErrorResponse) {
     super(refusal.message);
@@ -58,7 +58,7 @@ export class FixtureRefusal extends Error {
   }
 }
 
-export class FixtureWorld {
+export class FixtureClusterState {
   readonly scenario: FixtureScenario;
   nowMs = 10_000;
   readonly wallStartMs: number;
@@ -135,7 +135,7 @@ export class FixtureWorld {
   broker(id: number): FixtureBroker {
     const broker = this.brokers.find((other) => other.id === id);
     if (!broker)
-      throw new FixtureRefusal({ code: 'UNKNOWN_BROKER', message: `There is no broker ${id}.`, advice: null });
+      throw new FixtureRequestError({ code: 'UNKNOWN_BROKER', message: `There is no broker ${id}.`, advice: null });
     return broker;
   }
 

@@ -7,7 +7,7 @@ import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 /** Maximum number of deltas buffered while a snapshot request is in flight. */
 export const bufferedDeltasMax = 1_000;
 
-export type SyncStep =
+export type SnapshotSyncAction =
   | { readonly do: 'nothing' }
   | { readonly do: 'request-snapshot' }
   | { readonly do: 'replace'; readonly view: ClusterView; readonly deltas: readonly ClusterDelta[] }
@@ -22,7 +22,7 @@ export class SnapshotSync {
   /**
    * Call this on every connect and reconnect. The local copy may be stale, so the returned step requests a snapshot.
    */
-  connected(): SyncStep {
+  connected(): SnapshotSyncAction {
     return this.#restart();
   }
 
@@ -32,7 +32,7 @@ export class SnapshotSync {
     this.#buffer = [];
   }
 
-  delta(delta: ClusterDelta): SyncStep {
+  delta(delta: ClusterDelta): SnapshotSyncAction {
     if (this.#waiting) {
       if (this.#buffer.length >= bufferedDeltasMax) return this.#restart();
       this.#buffer.push(delta);
@@ -44,7 +44,7 @@ export class SnapshotSync {
     return { do: 'apply', delta };
   }
 
-  snapshot(number: number, view: ClusterView): SyncStep {
+  snapshot(number: number, view: ClusterView): SnapshotSyncAction {
     if (!this.#waiting) return { do: 'nothing' };
     const newer = this.#buffer.filter((delta) => delta.number > number);
     let expected = number;
@@ -58,7 +58,7 @@ export class SnapshotSync {
     return { do: 'replace', view, deltas: newer };
   }
 
-  #restart(): SyncStep {
+  #restart(): SnapshotSyncAction {
     this.#last = null;
     this.#buffer = [];
     this.#waiting = true;

@@ -7,7 +7,7 @@ import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import { brokerStatus } from './matrix-rows.ts';
-import { createRequestOrNotify, type Notifier } from './notices.svelte.ts';
+import { createErrorNotifyingRequester, type Notifier } from './notices.svelte.ts';
 
 export type BrokerAction = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
@@ -45,7 +45,7 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
 export class ClusterActions {
   readonly #bridge: Bridge;
   readonly #notices: Notifier;
-  readonly #requestOrNotify: ReturnType<typeof createRequestOrNotify>;
+  readonly #requestOrNotify: ReturnType<typeof createErrorNotifyingRequester>;
   readonly #showsFaults: () => boolean;
 
   /**
@@ -56,7 +56,7 @@ export class ClusterActions {
     this.#showsFaults = showsFaults;
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createRequestOrNotify(bridge, notices);
+    this.#requestOrNotify = createErrorNotifyingRequester(bridge, notices);
   }
 
   async broker(verb: BrokerAction, brokerId: number): Promise<void> {

@@ -16,10 +16,10 @@ import { isDrillOrLabResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
 import { eventTimeMs } from './bursts.ts';
 
-export type ClusterFacts = Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>;
+export type ClusterWideState = Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>;
 
 export type ClusterModel = {
-  readonly facts: ClusterFacts;
+  readonly facts: ClusterWideState;
   /** Sorted by id. */
   readonly brokers: readonly BrokerView[];
   /** Sorted by name within three sections: user topics, drill and lab topics, and internal topics. */

@@ -4,7 +4,7 @@
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EngineLink, ConnectionState } from '../engine/engine-link.ts';
-import { SnapshotSync, type SyncStep } from '../engine/snapshot-sync.ts';
+import { SnapshotSync, type SnapshotSyncAction } from '../engine/snapshot-sync.ts';
 import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-model.ts';
 import { isUnreachable } from './cluster-status.ts';
 import { ResponseCache } from './response-cache.ts';
@@ -110,7 +110,7 @@ export class ClusterState {
     return this.model.facts.wallMs + this.extrapolatedMs;
   }
 
-  #execute(step: SyncStep): void {
+  #execute(step: SnapshotSyncAction): void {
     if (step.do === 'request-snapshot') void this.#requestSnapshot();
     if (step.do === 'replace') {
       this.#accept(step.deltas.reduce(applyDelta, buildClusterModel(step.view)));

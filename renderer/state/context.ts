@@ -7,9 +7,9 @@ import type { ClusterModel } from './cluster-model.ts';
 import type { ClusterState } from './cluster-state.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 import type { Notices, Notifier } from './notices.svelte.ts';
-import type { DrillFeed } from './drill-feed.svelte.ts';
-import type { GenerationRuns } from './generation.svelte.ts';
-import type { ProbeFeed } from './probe-feed.svelte.ts';
+import type { DrillProgressTracker } from './drill-feed.svelte.ts';
+import type { MessageGeneratorRuns } from './generation.svelte.ts';
+import type { ProbeProgressTracker } from './probe-feed.svelte.ts';
 import type { ProductionGuard } from './production-guard.svelte.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
@@ -33,19 +33,19 @@ export type AppState = {
 };
 
 /** The app-wide state plus the state of the displayed cluster. */
-export type Page = Omit<AppState, 'notices'> & {
+export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly notices: Notifier;
   readonly cluster: ClusterState;
   readonly clusterPreferences: PreferenceStore;
-  readonly drills: DrillFeed;
-  readonly generations: GenerationRuns;
-  readonly probes: ProbeFeed;
+  readonly drills: DrillProgressTracker;
+  readonly generations: MessageGeneratorRuns;
+  readonly probes: ProbeProgressTracker;
   readonly screen: ClusterUiState;
   readonly actions: ClusterActions;
   readonly production: ProductionGuard;
 };
 
-export const [getPage, setPage] = createContext<Page>();
+export const [getPage, setPage] = createContext<ClusterPageState>();
 
 /** The current cluster model. Use it only in components that are rendered after the first snapshot has arrived. */
 export const [getModel, setModel] = createContext<{ readonly current: ClusterModel }>();

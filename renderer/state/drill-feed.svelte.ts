@@ -14,7 +14,7 @@ import type { UnsavedInput } from './unsaved-input.svelte.ts';
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 
-export class DrillFeed {
+export class DrillProgressTracker {
   /** The current or most recently finished run, or null if the page knows of none. */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;

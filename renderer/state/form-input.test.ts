@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { inputToStore, mergeStoredInput } from './form-input.ts';
+import { selectFormValuesToStore, mergeStoredInput } from './form-input.ts';
 
 const defaults = { name: '', count: 6, text: '' };
 
 test('only edited values are stored', () => {
-  expect(inputToStore(defaults, defaults)).toBeNull();
-  expect(inputToStore(defaults, { name: 'tokens', count: 6, text: 'retention.ms=1' })).toEqual({
+  expect(selectFormValuesToStore(defaults, defaults)).toBeNull();
+  expect(selectFormValuesToStore(defaults, { name: 'tokens', count: 6, text: 'retention.ms=1' })).toEqual({
     name: 'tokens',
     text: 'retention.ms=1',
   });
@@ -31,13 +31,13 @@ test.each([
   '{"apiKey": "hush"}',
   '-----BEGIN PRIVATE KEY-----',
 ])('text with a secret is not stored: %s', (text) => {
-  expect(inputToStore(defaults, { ...defaults, name: 'a', text })).toEqual({ name: 'a' });
+  expect(selectFormValuesToStore(defaults, { ...defaults, name: 'a', text })).toEqual({ name: 'a' });
 });
 
 test.each(['key: order-1', 'bypass=true', 'ssl.client.auth=required', 'node app.js --key id --passes 2'])(
   'text that only resembles a secret is stored: %s',
   (text) => {
-    expect(inputToStore(defaults, { ...defaults, text })).toEqual({ text });
+    expect(selectFormValuesToStore(defaults, { ...defaults, text })).toEqual({ text });
   },
 );
 

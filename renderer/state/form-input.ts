@@ -37,7 +37,7 @@ export function mayContainSecret(text: string): boolean {
  * strings that appear to contain a secret are left out. Strings nested in arrays or objects are not checked for
  * secrets.
  */
-export function inputToStore(defaults: FormValues, current: FormValues): FormValues | null {
+export function selectFormValuesToStore(defaults: FormValues, current: FormValues): FormValues | null {
   const entries = Object.entries(current).filter(([name, value]) => {
     const json = JSON.stringify(value ?? null);
     if (json === JSON.stringify(defaults[name] ?? null) || json.length > valueLengthMax) return false;

@@ -2,7 +2,7 @@
 
 import { untrack } from 'svelte';
 import * as v from 'valibot';
-import { type FormValues, inputToStore, mergeStoredInput } from './form-input.ts';
+import { type FormValues, selectFormValuesToStore, mergeStoredInput } from './form-input.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 
 type Options<Values extends FormValues> = {
@@ -12,7 +12,7 @@ type Options<Values extends FormValues> = {
   readonly write: (values: NoInfer<Values>) => void;
 };
 
-export type FormMemory = {
+export type RememberedFormHandle = {
   /** Resets the form and forgets its input. Call it when the form is cancelled or its input has been used. */
   discard(): void;
 };
@@ -25,7 +25,7 @@ export function rememberForm<Values extends FormValues>(
   store: PreferenceStore,
   name: string,
   { schema, read, write }: Options<Values>,
-): FormMemory {
+): RememberedFormHandle {
   const entry = `form:${name}`;
   const defaults = untrack(read);
   let isRestored = false;
@@ -41,7 +41,7 @@ export function rememberForm<Values extends FormValues>(
   $effect(() => {
     if (!store.isLoaded) return;
     untrack(restore);
-    store.set(entry, inputToStore(defaults, read()));
+    store.set(entry, selectFormValuesToStore(defaults, read()));
   });
   return {
     discard() {

@@ -6,7 +6,7 @@ import type { Bridge, InputOf, ErrorResponse } from '../../main/contract/contrac
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
-export type GenerationOptions = {
+export type MessageGeneratorOptions = {
   readonly topic: string;
   readonly plan: InputOf<'messages.generate'>['plan'];
   readonly perSecond: number;
@@ -16,8 +16,8 @@ export type GenerationOptions = {
 
 const rateOverMs = 5000;
 
-export class GenerationRun {
-  readonly choices: GenerationOptions;
+export class MessageGeneratorRun {
+  readonly choices: MessageGeneratorOptions;
   written = $state(0);
   failed = $state(0);
   /** Error message of the latest failure. It is cleared by the next successful batch. */
@@ -30,7 +30,7 @@ export class GenerationRun {
   #begun = 0;
   #samples: { readonly atMs: number; readonly written: number }[] = [];
 
-  constructor(bridge: Bridge, choices: GenerationOptions) {
+  constructor(bridge: Bridge, choices: MessageGeneratorOptions) {
     this.#bridge = bridge;
     this.choices = choices;
   }
@@ -89,8 +89,8 @@ export class GenerationRun {
   }
 }
 
-export class GenerationRuns {
-  runs = $state.raw<readonly GenerationRun[]>([]);
+export class MessageGeneratorRuns {
+  runs = $state.raw<readonly MessageGeneratorRun[]>([]);
   readonly #bridge: Bridge;
 
   constructor(bridge: Bridge) {
@@ -98,15 +98,15 @@ export class GenerationRuns {
   }
 
   /** Starts a run, replacing any existing run for the topic. Throws if the request for the first message fails. */
-  async start(choices: GenerationOptions): Promise<void> {
-    const run = new GenerationRun(this.#bridge, choices);
+  async start(choices: MessageGeneratorOptions): Promise<void> {
+    const run = new MessageGeneratorRun(this.#bridge, choices);
     await run.begin();
     for (const other of this.runs) if (other.choices.topic === choices.topic) this.remove(other);
     this.runs = [...this.runs, run];
     void run.run();
   }
 
-  remove(run: GenerationRun): void {
+  remove(run: MessageGeneratorRun): void {
     run.stop();
     this.runs = this.runs.filter((each) => each !== run);
   }

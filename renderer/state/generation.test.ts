@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { GenerationRuns, type GenerationOptions } from './generation.svelte.ts';
+import { MessageGeneratorRuns, type MessageGeneratorOptions } from './generation.svelte.ts';
 
-const plan: GenerationOptions['plan'] = {
+const plan: MessageGeneratorOptions['plan'] = {
   value: { kind: 'template', template: 'x' },
   key: { kind: 'none' },
   keyCount: 1,
@@ -20,7 +20,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
     await new Promise((resolve) => setTimeout(resolve, input.atLeastMs));
     return { written: input.count, failed: 0, bytes: input.count, problem: null };
   };
-  return { asked, generations: new GenerationRuns({ request } as unknown as Bridge) };
+  return { asked, generations: new MessageGeneratorRuns({ request } as unknown as Bridge) };
 }
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { routeToRemember, routeToReopen } from './last-route.ts';
-import { readRoute, writeRoute } from './route.ts';
+import { parseRouteHash, formatRouteHash } from './route.ts';
 
 const home = { id: 'default', isHome: true, dataDir: '/data/default' };
 const other = { id: 'orders-dev', isHome: false, dataDir: '/data/orders-dev' };
 
 function reopened(hash: string, workspacesThen = [home, other]): string | null {
-  const route = routeToReopen(routeToRemember(readRoute(hash), [home, other]), workspacesThen);
-  return route && writeRoute(route);
+  const route = routeToReopen(routeToRemember(parseRouteHash(hash), [home, other]), workspacesThen);
+  return route && formatRouteHash(route);
 }
 
 test('reopens the last cluster, screen and tab', () => {

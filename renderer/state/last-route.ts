@@ -3,7 +3,7 @@
 
 import * as v from 'valibot';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { readRoute, type Route, writeRoute } from './route.ts';
+import { parseRouteHash, type Route, formatRouteHash } from './route.ts';
 
 export const lastRoutePreferenceName = 'lastRoute';
 /**
@@ -23,12 +23,12 @@ const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'sour
 const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
-  const bare = writeRoute({ ...route, path: [], query: {} });
+  const bare = formatRouteHash({ ...route, path: [], query: {} });
   // On the Events screen, `source` is a filter and not a file's text.
   const isRemembered = (name: string): boolean =>
     !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));
-  const full = writeRoute({ ...route, query });
+  const full = formatRouteHash({ ...route, query });
   // Drop the path and query of an oversized URL and of the Messages screen. The Messages screen restores its own query,
   // because it must not restore a filter expression that the user never confirmed.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
@@ -38,7 +38,7 @@ export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute
 /** Returns the remembered route, or null if there is none or its cluster is not available under that URL anymore. */
 export function routeToReopen(last: LastRoute | null, workspaces: Workspaces): Route | null {
   if (last === null) return null;
-  const route = readRoute(last.hash);
+  const route = parseRouteHash(last.hash);
   const exists =
     route.workspace === null ? last.home === homeOf(workspaces) : workspaces.some(({ id }) => id === route.workspace);
   return exists ? route : null;

@@ -114,7 +114,7 @@ export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionV
 }
 
 /** Whether the leader is up but rejects acks=all writes, because the ISR is smaller than min.insync.replicas. */
-export function refusesWrites(partition: PartitionView): boolean {
+export function isOnlineButUnderMinIsr(partition: PartitionView): boolean {
   return !isLeaderless(partition) && lacksReplicas(partition);
 }
 
@@ -169,7 +169,7 @@ export function replicaLag(partition: PartitionView, replica: ReplicaView): numb
   return Math.max(0, leaderEnd - replica.logEndOffset);
 }
 
-export type TopicSummary = {
+export type TopicHealthSummary = {
   readonly underReplicated: number;
   readonly offline: number;
   /** Number of partitions whose leader rejects acks=all writes. */
@@ -183,9 +183,9 @@ export type TopicSummary = {
  * Caches each topic's summary, because several components need it after every cluster update. The cache key is the
  * partition list, which is replaced whenever one of its partitions changes.
  */
-const summaries = new WeakMap<readonly PartitionView[], TopicSummary>();
+const summaries = new WeakMap<readonly PartitionView[], TopicHealthSummary>();
 
-export function summarizePartitions(partitions: readonly PartitionView[]): TopicSummary {
+export function summarizePartitions(partitions: readonly PartitionView[]): TopicHealthSummary {
   const known = summaries.get(partitions);
   if (known !== undefined) return known;
   const summary = summaryOf(partitions);
@@ -193,7 +193,7 @@ export function summarizePartitions(partitions: readonly PartitionView[]): Topic
   return summary;
 }
 
-function summaryOf(partitions: readonly PartitionView[]): TopicSummary {
+function summaryOf(partitions: readonly PartitionView[]): TopicHealthSummary {
   let underReplicated = 0;
   let offline = 0;
   let refusing = 0;

@@ -20,7 +20,7 @@ export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
  * Returns a function that sends a request. If the request fails, that function shows an error notice and resolves to
  * undefined.
  */
-export function createRequestOrNotify(bridge: Bridge, notices: Notifier) {
+export function createErrorNotifyingRequester(bridge: Bridge, notices: Notifier) {
   return async <Name extends Endpoint>(
     endpoint: Name,
     input: InputOf<Name>,

@@ -1,7 +1,7 @@
 // Converts the live cluster model into input for the outage predictor, which previews the effect of killing a broker or
 // cutting the network.
 
-import type { OutageCluster } from '../../main/contract/outage/outage-cluster.ts';
+import type { ClusterBeforeOutage } from '../../main/contract/outage/outage-cluster.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import { brokerStatus } from './matrix-rows.ts';
 import { quorumVoterIds } from './quorum-voters.ts';
@@ -12,7 +12,7 @@ import { quorumVoterIds } from './quorum-voters.ts';
  * The model lacks the eligible leader replicas and `unclean.leader.election.enable`, so the prediction can be "unknown"
  * for a partition that loses its whole ISR. The Health screen fetches both values and does not use this function.
  */
-export function toOutageInput(model: ClusterModel): OutageCluster {
+export function buildOutagePredictorInput(model: ClusterModel): ClusterBeforeOutage {
   const brokers = model.brokers.map((broker) => ({
     id: broker.id,
     rack: broker.rack,

@@ -6,10 +6,10 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 
 export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
-export type ClusterViewName = 'stage' | 'table';
+export type ClusterScreenLayout = 'stage' | 'table';
 
 /** The editor for entering values that are encoded with a schema: JSON text or a form. */
-export type ValueEditor = 'json' | 'form';
+export type ValueEditorMode = 'json' | 'form';
 
 const messageFiltersMax = 30;
 
@@ -41,10 +41,10 @@ export class Preferences {
   }
 
   /** The view of the Cluster screen that the user last chose, or null to choose by the cluster's size. */
-  get clusterView(): ClusterViewName | null {
+  get clusterView(): ClusterScreenLayout | null {
     return this.#store.get('clusterView', v.nullable(v.picklist(['stage', 'table'])), null);
   }
-  set clusterView(value: ClusterViewName | null) {
+  set clusterView(value: ClusterScreenLayout | null) {
     this.#store.set('clusterView', value);
   }
 
@@ -93,10 +93,10 @@ export class Preferences {
     this.#store.set(`course.done.${id}`, isDone ? true : null);
   }
 
-  get valueEditor(): ValueEditor {
+  get valueEditor(): ValueEditorMode {
     return this.#store.get('valueEditor', v.picklist(['json', 'form']), 'json');
   }
-  set valueEditor(value: ValueEditor) {
+  set valueEditor(value: ValueEditorMode) {
     this.#store.set('valueEditor', value);
   }
 

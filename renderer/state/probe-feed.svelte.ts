@@ -4,7 +4,7 @@
 import type { ProbeSummary, ProbeView } from '../../main/contract/probe-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 
-export class ProbeFeed {
+export class ProbeProgressTracker {
   current = $state.raw<ProbeView | null>(null);
   /** The saved probes, newest first, or null until they are loaded. */
   kept = $state.raw<readonly ProbeSummary[] | null>(null);

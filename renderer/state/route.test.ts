@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { homeRoute, readRoute, writeRoute } from './route.ts';
+import { homeRoute, parseRouteHash, formatRouteHash } from './route.ts';
 
 test('round-trips a route that contains special characters', () => {
   const route = {
@@ -8,20 +8,20 @@ test('round-trips a route that contains special characters', () => {
     path: ['a b/c', '3'],
     query: { filter: 'x=1 & y', tab: 'configs' },
   } as const;
-  expect(writeRoute(route)).toBe('#/topics/a%20b%2Fc/3?filter=x%3D1+%26+y&tab=configs');
-  expect(readRoute(writeRoute(route))).toEqual(route);
+  expect(formatRouteHash(route)).toBe('#/topics/a%20b%2Fc/3?filter=x%3D1+%26+y&tab=configs');
+  expect(parseRouteHash(formatRouteHash(route))).toEqual(route);
 });
 
 test('reads and writes the workspace prefix', () => {
   const route = { workspace: 'orders-dev', screen: 'topics', path: ['a'], query: {} } as const;
-  expect(writeRoute(route)).toBe('#/@orders-dev/topics/a');
-  expect(readRoute('#/@orders-dev/topics/a')).toEqual(route);
-  expect(readRoute('#/@orders-dev')).toEqual({ ...homeRoute, workspace: 'orders-dev' });
+  expect(formatRouteHash(route)).toBe('#/@orders-dev/topics/a');
+  expect(parseRouteHash('#/@orders-dev/topics/a')).toEqual(route);
+  expect(parseRouteHash('#/@orders-dev')).toEqual({ ...homeRoute, workspace: 'orders-dev' });
 
-  expect(readRoute('#/@a%2Fb/topics')).toEqual(homeRoute);
+  expect(parseRouteHash('#/@a%2Fb/topics')).toEqual(homeRoute);
 });
 
 test('falls back to the home route for an empty or invalid hash', () => {
   for (const hash of ['', '#', '#/', '#/nowhere', '#cluster/', '#/%E0%A4%A'])
-    expect(readRoute(hash)).toEqual(homeRoute);
+    expect(parseRouteHash(hash)).toEqual(homeRoute);
 });

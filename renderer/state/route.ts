@@ -4,7 +4,7 @@ import { screenDefinitions, type ScreenName } from './screen-list.ts';
 
 export type { ScreenName };
 
-export type Query = Readonly<Record<string, string>>;
+export type RouteQuery = Readonly<Record<string, string>>;
 
 export type Route = {
   /** The workspace id, or null for the workspace that the app was started with. */
@@ -13,13 +13,13 @@ export type Route = {
   /** Path segments within the screen, for example `['orders', '3']` for a partition. */
   readonly path: readonly string[];
   /** The query parameters, which hold filters, tabs and selections. */
-  readonly query: Query;
+  readonly query: RouteQuery;
 };
 
 export const homeRoute: Route = { workspace: null, screen: 'cluster', path: [], query: {} };
 
 /** Parses a URL hash. An unknown screen falls back to the home screen. */
-export function readRoute(hash: string): Route {
+export function parseRouteHash(hash: string): Route {
   const [pathPart = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const parts = pathPart.split('/').map(decode);
   const workspace = /^@[\w.-]{1,64}$/.test(parts[0] ?? '') ? (parts.shift()?.slice(1) ?? null) : null;
@@ -34,7 +34,7 @@ export function readRoute(hash: string): Route {
   };
 }
 
-export function writeRoute(route: Route): string {
+export function formatRouteHash(route: Route): string {
   const scope = route.workspace === null ? '' : `@${route.workspace}/`;
   const pathPart = scope + [route.screen, ...route.path].map(encodeURIComponent).join('/');
   const search = new URLSearchParams(route.query).toString();

@@ -1,41 +1,41 @@
 // Keeps the current route in sync with the URL, so that every view has a link and Back and Forward work.
 
-import { type Query, type Route, readRoute, type ScreenName, writeRoute } from './route.ts';
+import { type RouteQuery, type Route, parseRouteHash, type ScreenName, formatRouteHash } from './route.ts';
 
 export class Router {
-  route = $state.raw<Route>(readRoute(location.hash));
+  route = $state.raw<Route>(parseRouteHash(location.hash));
   /** The latest value of each query parameter that was set on this page through `setQuery`. */
-  #chosen = $state.raw<Query>({});
+  #chosen = $state.raw<RouteQuery>({});
 
   /** Listens for URL changes. Returns an unsubscribe function. */
   follow(): () => void {
     const read = (): void => {
-      if (writeRoute(this.route) !== location.hash) this.route = readRoute(location.hash);
+      if (formatRouteHash(this.route) !== location.hash) this.route = parseRouteHash(location.hash);
     };
     addEventListener('hashchange', read);
     return () => removeEventListener('hashchange', read);
   }
 
-  href(screen: ScreenName, path: readonly (string | number)[] = [], query: Query = {}): string {
-    return writeRoute({ workspace: this.route.workspace, screen, path: path.map(String), query });
+  href(screen: ScreenName, path: readonly (string | number)[] = [], query: RouteQuery = {}): string {
+    return formatRouteHash({ workspace: this.route.workspace, screen, path: path.map(String), query });
   }
 
   /** Navigates to a screen of another workspace, with an empty path and query. */
   enter(workspace: string, screen: ScreenName = 'cluster'): void {
     this.route = { workspace, screen, path: [], query: {} };
-    history.pushState(null, '', writeRoute(this.route));
+    history.pushState(null, '', formatRouteHash(this.route));
   }
 
   /** Navigates within the current workspace and adds a history entry. */
-  go(screen: ScreenName, path: readonly (string | number)[] = [], query: Query = {}): void {
+  go(screen: ScreenName, path: readonly (string | number)[] = [], query: RouteQuery = {}): void {
     this.route = { ...this.route, screen, path: path.map(String), query };
-    history.pushState(null, '', writeRoute(this.route));
+    history.pushState(null, '', formatRouteHash(this.route));
   }
 
   /** Replaces the screen and path, keeping the query, without adding a history entry. */
   replace(screen: ScreenName, path: readonly string[]): void {
     this.route = { ...this.route, screen, path };
-    history.replaceState(null, '', writeRoute(this.route));
+    history.replaceState(null, '', formatRouteHash(this.route));
   }
 
   /**
@@ -44,7 +44,7 @@ export class Router {
    */
   reopen(route: Route): void {
     this.route = route;
-    history.replaceState(null, '', writeRoute(route));
+    history.replaceState(null, '', formatRouteHash(route));
   }
 
   /** Updates query parameters without adding a history entry. A null or empty value removes the parameter. */
@@ -60,7 +60,7 @@ export class Router {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
     };
-    history.replaceState(null, '', writeRoute(this.route));
+    history.replaceState(null, '', formatRouteHash(this.route));
   }
 
   /**

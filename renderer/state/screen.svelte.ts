@@ -3,7 +3,7 @@
 
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
-import { toggled } from './toggled.ts';
+import { withItemToggled } from './toggled.ts';
 
 /**
  * The subject of the reassignment dialog: either some topics, optionally with proposed moves, or all replicas on one
@@ -39,7 +39,7 @@ export class ClusterUiState {
   move = $state.raw<ReassignmentDialogTarget | null>(null);
 
   toggleFold(topic: string): void {
-    this.folded = toggled(this.folded, topic);
+    this.folded = withItemToggled(this.folded, topic);
   }
 
   foldAll(topics: readonly string[]): void {
@@ -51,7 +51,7 @@ export class ClusterUiState {
   }
 
   toggleFamily(family: EventFamily): void {
-    this.families = toggled(this.families, family);
+    this.families = withItemToggled(this.families, family);
   }
 
   showAllFamilies(): void {

@@ -5,13 +5,17 @@ import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { formatBytes } from '../text/format.ts';
 import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
-import { createRequestOrNotify, type Notices } from './notices.svelte.ts';
+import { createErrorNotifyingRequester, type Notices } from './notices.svelte.ts';
 
 /** A project file that was dropped on the page, and the other files of the same drop. */
-export type DroppedProject = { readonly fileName: string; readonly text: string; readonly others: readonly File[] };
+export type DroppedProjectFiles = {
+  readonly fileName: string;
+  readonly text: string;
+  readonly others: readonly File[];
+};
 
 export type WorkspaceDialog =
-  | { readonly kind: 'project'; readonly project: DroppedProject }
+  | { readonly kind: 'project'; readonly project: DroppedProjectFiles }
   | { readonly kind: 'clone-progress'; readonly id: string; readonly name: string }
   | { readonly kind: 'create' | 'connect' | 'import' }
   | {
@@ -23,12 +27,12 @@ export class WorkspaceActions {
   dialog = $state.raw<WorkspaceDialog | null>(null);
   readonly #bridge: Bridge;
   readonly #notices: Notices;
-  readonly #requestOrNotify: ReturnType<typeof createRequestOrNotify>;
+  readonly #requestOrNotify: ReturnType<typeof createErrorNotifyingRequester>;
 
   constructor(bridge: Bridge, notices: Notices) {
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createRequestOrNotify(bridge, notices);
+    this.#requestOrNotify = createErrorNotifyingRequester(bridge, notices);
   }
 
   open(dialog: WorkspaceDialog): void {

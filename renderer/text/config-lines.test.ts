@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readConfigLines } from './config-lines.ts';
+import { parseConfigLines } from './config-lines.ts';
 
 test('parses name=value pairs, skips blank lines and comments, and keeps equals signs in values', () => {
-  expect(readConfigLines('retention.ms = 1000\n\n# note\nx=a=b')).toEqual({
+  expect(parseConfigLines('retention.ms = 1000\n\n# note\nx=a=b')).toEqual({
     values: { 'retention.ms': '1000', x: 'a=b' },
     count: 2,
     problem: null,
@@ -10,10 +10,10 @@ test('parses name=value pairs, skips blank lines and comments, and keeps equals 
 });
 
 test('reports the number of a line that lacks a name or an equals sign', () => {
-  expect(readConfigLines('a=1\nnonsense').problem).toBe('Line 2 is not name=value.');
-  expect(readConfigLines('=1').problem).toBe('Line 1 is not name=value.');
+  expect(parseConfigLines('a=1\nnonsense').problem).toBe('Line 2 is not name=value.');
+  expect(parseConfigLines('=1').problem).toBe('Line 1 is not name=value.');
 });
 
 test('rejects a name that is set twice', () => {
-  expect(readConfigLines('a=1\na=2').problem).toBe('a is set twice (line 2).');
+  expect(parseConfigLines('a=1\na=2').problem).toBe('a is set twice (line 2).');
 });

@@ -6,7 +6,7 @@ export type ParsedConfigLines = {
   readonly problem: string | null;
 };
 
-export function readConfigLines(text: string): ParsedConfigLines {
+export function parseConfigLines(text: string): ParsedConfigLines {
   const values: Record<string, string> = {};
   const lines = text.split('\n');
   for (const [index, line] of lines.entries()) {

@@ -1,6 +1,6 @@
 // Formats dates and times in the time zone that the user selected.
 
-import { formatClock, unknown } from './format.ts';
+import { formatTimeOfDayWithMillis, unknown } from './format.ts';
 import { shiftToSelectedZone } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
@@ -10,7 +10,7 @@ export function formatDateTimeSeconds(wallMs: number): string {
 
 /** Formats the time of day to the second, adding the date if it is not today. */
 export function formatTime(wallMs: number): string {
-  return isToday(wallMs) ? formatClock(wallMs).slice(0, -'.000'.length) : formatTimestamp(wallMs);
+  return isToday(wallMs) ? formatTimeOfDayWithMillis(wallMs).slice(0, -'.000'.length) : formatTimestamp(wallMs);
 }
 
 /**
@@ -18,7 +18,7 @@ export function formatTime(wallMs: number): string {
  * and without milliseconds.
  */
 export function formatTimestamp(wallMs: number): string {
-  if (isToday(wallMs)) return formatClock(wallMs);
+  if (isToday(wallMs)) return formatTimeOfDayWithMillis(wallMs);
   const at = shiftToSelectedZone(wallMs);
   if (wallMs < 0 || Number.isNaN(at.getTime())) return formatDateTime(wallMs);
   const isThisYear = at.getUTCFullYear() === shiftToSelectedZone(Date.now()).getUTCFullYear();
@@ -44,5 +44,5 @@ export function formatDateTime(wallMs: number): string {
   const at = shiftToSelectedZone(wallMs);
   if (Number.isNaN(at.getTime())) return String(wallMs);
   const two = (value: number): string => String(value).padStart(2, '0');
-  return `${at.getUTCFullYear()}-${two(at.getUTCMonth() + 1)}-${two(at.getUTCDate())} ${formatClock(wallMs)}`;
+  return `${at.getUTCFullYear()}-${two(at.getUTCMonth() + 1)}-${two(at.getUTCDate())} ${formatTimeOfDayWithMillis(wallMs)}`;
 }

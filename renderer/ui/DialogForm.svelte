@@ -12,7 +12,7 @@
   import type { ErrorResponse } from '../../main/contract/contract.ts';
   import { toRefusal } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
-  import { getLateRefusalHandler } from './late-refusal.ts';
+  import { getFallbackErrorReporter } from './late-refusal.ts';
   import RefusalBox from './RefusalBox.svelte';
 
   type Props = {
@@ -49,7 +49,7 @@
     before,
   }: Props = $props();
   let sending = $state(false);
-  const reportLateRefusal = getLateRefusalHandler();
+  const reportLateRefusal = getFallbackErrorReporter();
   let isClosed = false;
   onDestroy(() => (isClosed = true));
 

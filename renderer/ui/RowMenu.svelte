@@ -3,10 +3,10 @@
 -->
 <script lang="ts">
   import { errorMessage } from '../../main/core/error-message.ts';
-  import { getLateRefusalHandler } from './late-refusal.ts';
+  import { getFallbackErrorReporter } from './late-refusal.ts';
   import Menu, { type MenuItem } from './Menu.svelte';
 
-  const report = getLateRefusalHandler();
+  const report = getFallbackErrorReporter();
   let open = $state(false);
   let anchor = $state<HTMLElement | null>(null);
   let shown = $state.raw<{

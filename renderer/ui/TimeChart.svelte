@@ -19,7 +19,7 @@
   import 'uplot/dist/uPlot.min.css';
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
-  import { formatClock } from '../text/format.ts';
+  import { formatTimeOfDayWithMillis } from '../text/format.ts';
   import { findIsolatedPointIndexes } from './isolated-points.ts';
   import { observeSize } from './observe-size.ts';
   import { type TimeGap, mergeGaps, findTimeGaps } from './time-gaps.ts';
@@ -111,7 +111,7 @@
   let chart: uPlot | null = null;
 
   /** Formats only the time of day, because these charts cover short periods. */
-  const clockOf = (wallMs: number): string => formatClock(wallMs).slice(0, 8);
+  const clockOf = (wallMs: number): string => formatTimeOfDayWithMillis(wallMs).slice(0, 8);
   const colourOf = (role: string): string =>
     getComputedStyle(document.documentElement).getPropertyValue(`--${role}`).trim();
 

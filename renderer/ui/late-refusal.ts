@@ -4,5 +4,5 @@
 import { createContext } from 'svelte';
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 
-export const [getLateRefusalHandler, setLateRefusalHandler] =
+export const [getFallbackErrorReporter, setFallbackErrorReporter] =
   createContext<(what: string, refusal: ErrorResponse) => void>();

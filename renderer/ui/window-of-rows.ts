@@ -9,7 +9,7 @@ export const overscanRows = 6;
  */
 export type TableScrollAnchor = { readonly key: string | number; readonly within: number };
 
-export type RowWindow = { readonly first: number; readonly end: number };
+export type RenderedRowRange = { readonly first: number; readonly end: number };
 
 export function visibleRowWindow(
   scrollTop: number,
@@ -17,7 +17,7 @@ export function visibleRowWindow(
   rowHeight: number,
   rowCount: number,
   beyond = overscanRows,
-): RowWindow {
+): RenderedRowRange {
   const first = Math.max(0, Math.floor(scrollTop / rowHeight) - beyond);
   const end = Math.min(rowCount, Math.ceil((scrollTop + viewHeight) / rowHeight) + beyond);
   return { first: Math.min(first, end), end };

@@ -19,7 +19,7 @@
   import { eventToneStyles } from '../features/events/tone-styles.ts';
   import { LatestFaultTracker, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
-  import { toggled } from '../state/toggled.ts';
+  import { withItemToggled } from '../state/toggled.ts';
   import { formatTimestamp } from '../text/date-time.ts';
   import { formatCount, formatDuration, plural } from '../text/format.ts';
   import {
@@ -67,7 +67,7 @@
   let size = $state(380);
 
   const toggle = (family: EventFamily): void => {
-    router.setQuery({ without: [...toggled(hidden, family)].join(',') });
+    router.setQuery({ without: [...withItemToggled(hidden, family)].join(',') });
   };
   const filterItems = $derived([
     ...eventFamilies.map((family) => ({

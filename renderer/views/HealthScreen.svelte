@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { countFindings } from '../../main/rehearsal/timeline/check-words.ts';
+  import { formatFindingCounts } from '../../main/rehearsal/timeline/check-words.ts';
   import FindingsTab from '../features/health/FindingsTab.svelte';
   import { replicationFingerprint } from '../features/health/fingerprint.ts';
   import { HealthState } from '../features/health/health-state.svelte.ts';
@@ -80,7 +80,7 @@
     <PageHead title="Health">
       {#snippet facts()}
         {#if report !== null}<span
-            >{health.isOutdated(health.check) ? 'findings out of date' : countFindings(report.findings)}</span
+            >{health.isOutdated(health.check) ? 'findings out of date' : formatFindingCounts(report.findings)}</span
           >{/if}
         {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
       {/snippet}

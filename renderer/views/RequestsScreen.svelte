@@ -18,7 +18,14 @@
   import RequestDetails from '../features/requests/RequestDetails.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestFeed } from '../features/requests/request-feed.svelte.ts';
-  import { formatBytes, formatClock, formatCount, formatDuration, plural, unknown } from '../text/format.ts';
+  import {
+    formatBytes,
+    formatTimeOfDayWithMillis,
+    formatCount,
+    formatDuration,
+    plural,
+    unknown,
+  } from '../text/format.ts';
   import { describeRequestOutcome, requestDurationMs } from '../features/requests/request-words.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column } from '../ui/DataTable.svelte';
@@ -124,7 +131,7 @@
     hideable: true,
   };
   const columns = $derived<readonly Column<RequestView>[]>([
-    { id: 'time', label: 'Time', width: 116, text: (row) => formatClock(row.wallMs) },
+    { id: 'time', label: 'Time', width: 116, text: (row) => formatTimeOfDayWithMillis(row.wallMs) },
     ...(filter.client === '' ? [clientColumn] : []),
     { id: 'broker', label: 'Broker', width: 56, align: 'end', text: (row) => `${row.brokerId}` },
     { id: 'api', label: 'Request', width: 150, cell: apiCell },

@@ -12,7 +12,7 @@ import { TopicFetcher } from '../simulation/clients/fetcher.ts';
 import { ClassicGroupMember } from '../simulation/clients/group-member.ts';
 import { SimulatedProducer } from '../simulation/clients/producer.ts';
 import { SimulatedClient } from '../simulation/clients/simulated-client.ts';
-import { TailReader } from '../simulation/clients/tail-reader.ts';
+import { TopicTailReader } from '../simulation/clients/tail-reader.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
 import type { RealClientEnvironment } from './real-world.ts';
 
@@ -62,7 +62,7 @@ export class CampaignClients {
       const isolation = index === 0 ? 'read_uncommitted' : 'read_committed';
       const client = this.#client(`tail-${index}`);
       this.#readerClients.push(client);
-      void new TailReader(client, { topic, isolation, pauseMs: 20 }, history).run();
+      void new TopicTailReader(client, { topic, isolation, pauseMs: 20 }, history).run();
     }
     // A producer with a short delivery timeout, to exercise unknown outcomes and epoch bumps.
     this.#startProducer('hasty', topics[0], 2500);

@@ -20,7 +20,7 @@ export type InstallOptions = {
   readonly schemaRegistry: string | null;
 };
 
-export type MatrixClient = {
+export type ClientUnderTest = {
   readonly name: string;
   readonly codecs: readonly Codec[];
   readonly canDelete: boolean;
@@ -54,7 +54,7 @@ export const pinnedVersions = {
 const programOf = (name: string, file: string): string =>
   join(findProjectRoot(), 'tests/compatibility/clients', name, file);
 
-export const matrixClients: readonly MatrixClient[] = [
+export const matrixClients: readonly ClientUnderTest[] = [
   { name: 'kcat', codecs, canDelete: false, prepare: prepareKcat },
   {
     name: 'confluent-kafka',

@@ -4,7 +4,7 @@
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
 import type { ClusterObserver } from '../benchmarks/observer.ts';
-import { codecs, type MatrixClient, type Codec, type ClientCommand } from './clients.ts';
+import { codecs, type ClientUnderTest, type Codec, type ClientCommand } from './clients.ts';
 import { GroupMemberProcess, runClientSubcommand, type ConsumedRecord } from './member.ts';
 import { checkTransactions } from './transactions.ts';
 
@@ -45,7 +45,7 @@ export type ClientMatrixContext = {
 };
 
 export async function runClientMatrixSteps(
-  client: MatrixClient,
+  client: ClientUnderTest,
   program: ClientCommand,
   around: ClientMatrixContext,
 ): Promise<OutcomesByStep> {
@@ -100,7 +100,7 @@ class Journey {
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: MatrixClient, program: ClientCommand, around: ClientMatrixContext) {
+  constructor({ name }: ClientUnderTest, program: ClientCommand, around: ClientMatrixContext) {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;

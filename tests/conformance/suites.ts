@@ -1,10 +1,10 @@
 // The suites that `npm run conformance` runs, in order. Add the suite for a new vector folder here.
 
 import { createDataDirectorySuite } from './log/datadir-suite.ts';
-import { logSuites } from './log/suite.ts';
+import { partitionLogSuites } from './log/suite.ts';
 import { metadataSuite } from './metadata/suite.ts';
 import { partitioningSuite } from './partitioning/suite.ts';
-import { recordSuites } from './records/suite.ts';
+import { recordBatchSuites } from './records/suite.ts';
 import type { ConformanceSuite } from './suite.ts';
 import { wireSuite } from './wire/suite.ts';
 
@@ -13,8 +13,8 @@ export type { CaseReporter, ConformanceSuite } from './suite.ts';
 export const conformanceSuites: readonly ConformanceSuite[] = [
   wireSuite,
   partitioningSuite,
-  ...recordSuites,
-  ...logSuites,
+  ...recordBatchSuites,
+  ...partitionLogSuites,
   createDataDirectorySuite(),
   metadataSuite,
 ];

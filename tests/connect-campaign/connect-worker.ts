@@ -31,22 +31,26 @@ export async function prepareConnectClassPath(cache: string): Promise<string> {
   return `${jars}/*:${classes}`;
 }
 
-export type WorkerOptions = { readonly classPath: string; readonly bootstrap: string; readonly directory: string };
+export type ConnectWorkerOptions = {
+  readonly classPath: string;
+  readonly bootstrap: string;
+  readonly directory: string;
+};
 
 export class ConnectWorker {
   readonly host: string;
   readonly url: string;
-  readonly #options: WorkerOptions;
+  readonly #options: ConnectWorkerOptions;
   #jvm: JvmProcess | null = null;
 
-  private constructor(options: WorkerOptions, port: number) {
+  private constructor(options: ConnectWorkerOptions, port: number) {
     this.#options = options;
     this.host = `127.0.0.1:${port}`;
     this.url = `http://${this.host}`;
   }
 
   /** Creates two workers on free ports, without starting them. */
-  static async pair(options: WorkerOptions): Promise<readonly [ConnectWorker, ConnectWorker]> {
+  static async pair(options: ConnectWorkerOptions): Promise<readonly [ConnectWorker, ConnectWorker]> {
     const [first = 0, second = 0] = await findFreePorts(2);
     return [new ConnectWorker(options, first), new ConnectWorker(options, second)];
   }

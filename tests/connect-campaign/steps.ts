@@ -7,7 +7,7 @@ import { expect as baseExpect, type Page } from '@playwright/test';
 import { plaintextConnection } from '../../app/cli/target/login-options.ts';
 import type { ConnectorsPage } from '../e2e/pages/connectors-page.ts';
 import { runHighwaterCli, type TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import type { ConnectWorker } from './connect-worker.ts';
 
 export type ConnectCampaignContext = {
@@ -228,7 +228,7 @@ export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCam
 
   async 'guard a production connection and a read-only one'({ connectors, cluster, page, workers }) {
     const { uiUrl, bootstrap } = cluster.ready;
-    const client = await ContractClient.connect(uiUrl ?? '');
+    const client = await WebSocketApiClient.connect(uiUrl ?? '');
     for (const [name, readOnly] of [
       ['live', false],
       ['audit', true],

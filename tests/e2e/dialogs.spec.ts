@@ -3,7 +3,7 @@
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { FixtureRefusal } from '../../renderer/dev/fixture-world.ts';
+import { FixtureRequestError } from '../../renderer/dev/fixture-world.ts';
 import { countWebSocketFrames } from '../support/count-frames.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (place: string) => Promise<void> }>({
@@ -43,7 +43,7 @@ test('shows the error of a request that is rejected after its dialog was closed'
   server.cluster.request = (endpoint, input) => {
     if (endpoint !== 'topic.addPartitions' || input['validateOnly'] === true) return request(endpoint, input);
     return isClosed.then(() => {
-      throw new FixtureRefusal({ code: 'POLICY_VIOLATION', message: 'Seven is too many.', advice: null });
+      throw new FixtureRequestError({ code: 'POLICY_VIOLATION', message: 'Seven is too many.', advice: null });
     });
   };
   await open('#/topics/orders');
@@ -69,7 +69,7 @@ test('resubmitting the “Create a cluster” dialog after a failed start does n
     if (endpoint === 'workspaces.checkConfigs') return { problems: [] };
     sent.push(endpoint);
     if (endpoint === 'workspaces.start' && sent.length === 2)
-      throw new FixtureRefusal({ code: 'PORT_TAKEN', message: 'Port 9092 is taken.', advice: null });
+      throw new FixtureRequestError({ code: 'PORT_TAKEN', message: 'Port 9092 is taken.', advice: null });
     return endpoint === 'workspaces.create' ? { id: 'orders-dev' } : null;
   };
   await open('#/cluster');
@@ -258,7 +258,7 @@ test('shows the error of a config change that is rejected after its editor was c
   server.cluster.request = (endpoint, input) => {
     if (endpoint !== 'topic.alterConfigs' || input['validateOnly'] === true) return request(endpoint, input);
     return isClosed.then(() => {
-      throw new FixtureRefusal({ code: 'POLICY_VIOLATION', message: 'A day is too short.', advice: null });
+      throw new FixtureRequestError({ code: 'POLICY_VIOLATION', message: 'A day is too short.', advice: null });
     });
   };
   await open('#/topics/orders?tab=configs&config=retention.ms');

@@ -3,7 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const rehearsalMs = 240_000;
@@ -21,7 +21,7 @@ test('a rehearsal on a cloned cluster shows a single-replica outage, shows none 
     await cluster.untilInformed();
     await admin.setOffsets({ groupId: 'analytics', topic: 'clicks', partitions: [{ partition: 0, offset: '0' }] });
     await admin.disconnect();
-    const app = await ContractClient.connect(uiUrl ?? '');
+    const app = await WebSocketApiClient.connect(uiUrl ?? '');
     const { id } = await app.request('workspaces.create', {
       name: 'Remote',
       settings: {

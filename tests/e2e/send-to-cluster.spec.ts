@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 
 const schemaWith = (...names: string[]) => ({
   subject: 'users-value',
@@ -18,7 +18,7 @@ test('with conflicting schema ids, sending a record registers the schema on the 
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
-  const client = await ContractClient.connect(cluster.ready.uiUrl ?? '');
+  const client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   try {
     const local = { brokers: 1, racks: [], profile: 'laptop' as const, port: null, configs: {}, schemaRegistry: true };
     const { id } = await client.request('workspaces.create', {

@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest';
 import { getApiAuthorizationMode, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';
 import { createTestAccessControl } from '../../main/broker/access/access.test-kit.ts';
-import { CloseConnection } from '../../main/wire/net/router.ts';
+import { CloseConnectionSignal } from '../../main/wire/net/router.ts';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
@@ -46,7 +46,7 @@ it.each(cases)(
             expect(api.response.encodeToBuffer(apiVersion, response as never).length).toBeGreaterThan(0);
           } catch (error) {
             // Produce with acks=0 can only report an error by closing the connection.
-            if (!(error instanceof CloseConnection && name === 'Produce')) throw error;
+            if (!(error instanceof CloseConnectionSignal && name === 'Produce')) throw error;
           }
         }
       }

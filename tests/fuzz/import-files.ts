@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { buildAvroFile, encodeAvroValues } from '../../main/serde/import/avro-container.test-kit.ts';
-import { readBatches, scanFile, type ScanResult } from '../../main/serde/import/import-job.ts';
+import { readBatches, scanFile, type ImportScanResult } from '../../main/serde/import/import-job.ts';
 import { UnreadableFile } from '../../main/serde/import/unreadable-file.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
@@ -38,7 +38,7 @@ function corruptedAvro(random: Random): Buffer {
 
 async function importFile(bytes: Buffer): Promise<void> {
   const source = { blob: new Blob([new Uint8Array(bytes)]), fileName: null };
-  let scan: ScanResult | null = null;
+  let scan: ImportScanResult | null = null;
   try {
     for await (const each of scanFile(source, {})) scan = each;
   } catch (error) {

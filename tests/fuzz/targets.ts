@@ -2,7 +2,7 @@
 
 import { externalClusterFuzzTarget } from './answers/app.ts';
 import { interBrokerFuzzTarget } from './answers/brokers.ts';
-import { doctorFuzzTarget } from './answers/doctor.ts';
+import { connectionTestFuzzTarget } from './answers/doctor.ts';
 import { drillClientsFuzzTarget } from './answers/drill-clients.ts';
 import { kafkajsFuzzTarget } from './answers/kafkajs.ts';
 import { brokerWireFuzzTarget } from './broker-wire.ts';
@@ -26,7 +26,7 @@ export const fuzzTargets: readonly FuzzTarget[] = [
   externalClusterFuzzTarget,
   drillClientsFuzzTarget,
   interBrokerFuzzTarget,
-  doctorFuzzTarget,
+  connectionTestFuzzTarget,
   kafkajsFuzzTarget,
   requestSizeScalingFuzzTarget,
 ];

@@ -17,7 +17,7 @@ import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { buildClusterOptions } from '../compatibility/answers/settings.ts';
 import { retry } from '../compatibility/kafka-opens/wire.ts';
-import { retentionMs, seededGroups, seedGroups, shareGroupId, type SeededGroupsFixture } from './seed.ts';
+import { retentionMs, seededGroups, seedGroups, shareGroupId, type LagTestGroupsFixture } from './seed.ts';
 
 const extraGroups = 2000;
 const toolTimeoutMs = 600_000;
@@ -80,7 +80,7 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
  * Checks the figures that Kafka's tools do not report, such as time behind. The expected values come from the records
  * that `seedGroups` wrote.
  */
-async function checkTimes({ request }: Bridge, seeded: SeededGroupsFixture): Promise<void> {
+async function checkTimes({ request }: Bridge, seeded: LagTestGroupsFixture): Promise<void> {
   const timesOf = async (groupId: string) =>
     present((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
   for (const { groupId, topic, unread } of [...seededGroups, { groupId: shareGroupId, topic: 'plain', unread: 25 }]) {

@@ -7,9 +7,9 @@ import { services, type ProbedService } from './services.ts';
  * The result of a probe or drill command. `broken` means that it found a defect. `error` means that it reported no
  * result, for example after a usage error or a crash.
  */
-export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
+export type ProbeOrDrillVerdict = 'passed' | 'broken' | 'undecided' | 'error';
 
-export type CampaignRun = {
+export type ServiceTestRun = {
   readonly service: string;
   /**
    * The kind of run:
@@ -23,26 +23,27 @@ export type CampaignRun = {
   readonly number: number;
 };
 
-export type RunObservation = {
-  readonly verdict: Verdict;
+export type ServiceTestOutcome = {
+  readonly verdict: ProbeOrDrillVerdict;
   /** A one-line summary of the result, such as the probe's findings or an error message. */
   readonly detail: string;
   /** The reason why the run did not meet the test's expectations, or null if it did. */
   readonly wrong: string | null;
 };
 
-export type RunResult = CampaignRun & RunObservation & { readonly seconds: number; readonly commit: string };
+export type ServiceTestResult = ServiceTestRun &
+  ServiceTestOutcome & { readonly seconds: number; readonly commit: string };
 
-export function isSameRun(one: CampaignRun, other: CampaignRun): boolean {
+export function isSameRun(one: ServiceTestRun, other: ServiceTestRun): boolean {
   return (['service', 'kind', 'isLoaded', 'number'] as const).every((key) => one[key] === other[key]);
 }
 
-export function readResults(file: string): RunResult[] {
+export function readResults(file: string): ServiceTestResult[] {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as RunResult);
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as ServiceTestResult);
 }
 
-export function appendResult(file: string, result: RunResult): void {
+export function appendResult(file: string, result: ServiceTestResult): void {
   appendFileSync(file, `${JSON.stringify(result)}\n`);
 }
 
@@ -50,13 +51,13 @@ export function appendResult(file: string, result: RunResult): void {
  * Returns an explanation if a probe's verdict is `error` or contradicts the service's known behavior (`truth`).
  * Otherwise returns null. An `undecided` verdict never counts as wrong.
  */
-export function findWrongVerdict(truth: ProbedService['truth'], verdict: Verdict): string | null {
+export function explainWrongVerdict(truth: ProbedService['truth'], verdict: ProbeOrDrillVerdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';
   const right = { sound: 'passed', weak: 'broken', untestable: 'undecided' }[truth];
   return verdict === right || verdict === 'undecided' ? null : `the service is ${truth}, but was called ${verdict}`;
 }
 
-const count = (results: readonly RunResult[], verdict: Verdict): number =>
+const count = (results: readonly ServiceTestResult[], verdict: ProbeOrDrillVerdict): number =>
   results.filter((each) => each.verdict === verdict).length;
 const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
 const table = (head: readonly string[], rows: readonly string[]): string =>
@@ -64,11 +65,11 @@ const table = (head: readonly string[], rows: readonly string[]): string =>
 
 const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'fixed, it passes'];
 
-function verdictCells(results: readonly RunResult[]): (string | number)[] {
-  const ofKind = (kind: CampaignRun['kind']): RunResult[] => results.filter((each) => each.kind === kind);
+function verdictCells(results: readonly ServiceTestResult[]): (string | number)[] {
+  const ofKind = (kind: ServiceTestRun['kind']): ServiceTestResult[] => results.filter((each) => each.kind === kind);
   const probes = ofKind('probe');
   const wrong = probes.filter((each) => each.wrong !== null).length;
-  const share = (runs: readonly RunResult[], verdict: Verdict): string =>
+  const share = (runs: readonly ServiceTestResult[], verdict: ProbeOrDrillVerdict): string =>
     runs.length === 0 ? '' : `${count(runs, verdict)} of ${runs.length}`;
   return [
     ...(['passed', 'broken', 'undecided'] as const).map((verdict) => count(probes, verdict)),
@@ -79,8 +80,8 @@ function verdictCells(results: readonly RunResult[]): (string | number)[] {
 }
 
 /** Formats the results as Markdown, with totals, a row for each probed service, and the unexpected results. */
-export function formatResults(results: readonly RunResult[]): string {
-  const resultsOf = (name: string): RunResult[] => results.filter(({ service }) => service === name);
+export function formatResults(results: readonly ServiceTestResult[]): string {
+  const resultsOf = (name: string): ServiceTestResult[] => results.filter(({ service }) => service === name);
   const totals = [false, true].flatMap((isLoaded) =>
     (['sound', 'weak', 'untestable'] as const).flatMap((truth) => {
       const own = services

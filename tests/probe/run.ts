@@ -20,8 +20,8 @@ import {
   formatResults,
   isSameRun,
   readResults,
-  type RunObservation,
-  type CampaignRun,
+  type ServiceTestOutcome,
+  type ServiceTestRun,
 } from './results.ts';
 import { findService, services, type ProbedService } from './services.ts';
 import { findSavedDrill, runDrill, runProbe, type PreparedService } from './trials.ts';
@@ -76,7 +76,7 @@ async function prepare(service: ProbedService): Promise<void> {
   prepared.set(service.name, { service, command: commands.get(service.name) ?? [], directory, env });
 }
 
-type Job = { readonly run: CampaignRun; readonly start: () => Promise<RunObservation> };
+type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<ServiceTestOutcome> };
 
 /**
  * Lists the runs to perform for a service. If a probe has already found the service's known defect, the list also
@@ -86,9 +86,9 @@ function listJobs(own: PreparedService): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
   const { signal } = stopping;
   const series = (
-    kind: CampaignRun['kind'],
+    kind: ServiceTestRun['kind'],
     length: number,
-    start: (run: CampaignRun) => Promise<RunObservation>,
+    start: (run: ServiceTestRun) => Promise<ServiceTestOutcome>,
   ): Job[] =>
     Array.from({ length }, (_, index) => {
       const run = { service: name, kind, isLoaded, number: index + 1 };
@@ -101,7 +101,7 @@ function listJobs(own: PreparedService): Job[] {
   if (truth !== 'weak' || broken.length === 0) return probes;
   const saved = broken.map((probe) => findSavedDrill(own, probe)).find((file) => file !== null) ?? null;
   if (saved === null) {
-    const missing: RunObservation = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
+    const missing: ServiceTestOutcome = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
     return [...probes, ...series('drill', Math.min(drills, 1), () => Promise.resolve(missing))];
   }
   const fixed = fixedBy === undefined ? null : { service: findService(fixedBy), command: commands.get(fixedBy) ?? [] };

@@ -11,7 +11,12 @@ import type { DrillVerdict } from '../../main/contract/drill-views.ts';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { cliPath } from '../support/cluster.ts';
 import { findFreePort } from './postgres.ts';
-import { findWrongVerdict, type RunObservation, type CampaignRun, type Verdict } from './results.ts';
+import {
+  explainWrongVerdict,
+  type ServiceTestOutcome,
+  type ServiceTestRun,
+  type ProbeOrDrillVerdict,
+} from './results.ts';
 import { fixedPortPlaceholder, type ProbedService } from './services.ts';
 
 export type PreparedService = {
@@ -24,33 +29,36 @@ export type PreparedService = {
 };
 
 type Finished = {
-  readonly verdict: Verdict;
+  readonly verdict: ProbeOrDrillVerdict;
   readonly stdout: string;
   readonly stderr: string;
   readonly survivors: number;
 };
 type SavedDrill = { programs: Record<string, { command: readonly string[]; env?: Record<string, string> }> };
 
-const verdictsByExitCode: Readonly<Record<number, Verdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
+const verdictsByExitCode: Readonly<Record<number, ProbeOrDrillVerdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
 /** A probe or drill that runs longer than this is killed. */
 const runMsMax = 60 * 60_000;
 const exitGraceMs = 10_000;
 
-const fileOf = ({ directory }: PreparedService, { kind, isLoaded, number }: CampaignRun, extension: string): string =>
-  join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
+const fileOf = (
+  { directory }: PreparedService,
+  { kind, isLoaded, number }: ServiceTestRun,
+  extension: string,
+): string => join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
 
 /** Returns the path of the drill file that a probe saved, or null if it saved none. */
-export function findSavedDrill(prepared: PreparedService, probe: CampaignRun): string | null {
+export function findSavedDrill(prepared: PreparedService, probe: ServiceTestRun): string | null {
   const file = fileOf(prepared, probe, 'yaml');
   return existsSync(file) ? file : null;
 }
 
 export async function runProbe(
   prepared: PreparedService,
-  run: CampaignRun,
+  run: ServiceTestRun,
   duration: string | undefined,
   signal: AbortSignal,
-): Promise<RunObservation> {
+): Promise<ServiceTestOutcome> {
   const { service, command } = prepared;
   const port = String(await findFreePort());
   const env = Object.entries(service.env ?? {}).flatMap(([name, value]) => [
@@ -66,12 +74,12 @@ export async function runProbe(
     signal,
   );
   if (verdict === 'error')
-    return { verdict, detail: firstLine(stderr), wrong: findWrongVerdict(service.truth, verdict) };
+    return { verdict, detail: firstLine(stderr), wrong: explainWrongVerdict(service.truth, verdict) };
   const report = JSON.parse(stdout) as ProbeReport & { readonly undecided?: string };
   const causes = report.findings.map(({ cause }) => cause);
   const isBroken = verdict === 'broken';
   const problems = [
-    findWrongVerdict(service.truth, verdict),
+    explainWrongVerdict(service.truth, verdict),
     isBroken && causes.length === 0 ? 'called broken without a finding' : null,
     survivors === 0 ? null : `${survivors} processes survived the probe`,
     isBroken && service.cause !== undefined && !causes.includes(service.cause)
@@ -90,11 +98,11 @@ export async function runProbe(
  */
 export async function runDrill(
   prepared: PreparedService,
-  run: CampaignRun,
+  run: ServiceTestRun,
   saved: string,
   fixed: Pick<PreparedService, 'service' | 'command'> | null,
   signal: AbortSignal,
-): Promise<RunObservation> {
+): Promise<ServiceTestOutcome> {
   const file = fixed === null ? saved : join(prepared.directory, 'fixed.yaml');
   if (fixed !== null) {
     const drill = parse(readFileSync(saved, 'utf8')) as SavedDrill;
@@ -127,7 +135,7 @@ const firstLine = (text: string): string => text.trim().split('\n')[0] ?? '';
 
 async function runHighwater(
   prepared: PreparedService,
-  run: CampaignRun,
+  run: ServiceTestRun,
   args: readonly string[],
   signal: AbortSignal,
 ): Promise<Finished> {

@@ -14,7 +14,7 @@ import {
   createTemporaryDirectory,
   TestCluster,
 } from '../support/cluster.ts';
-import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { present } from '../../main/core/assert.ts';
 
 const cleanUps: (() => unknown)[] = [];
@@ -56,7 +56,7 @@ test('up --json prints its ready line, stops on SIGTERM, and keeps the data for 
   }
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'kept', 2);
-  const producer = await connectDurableProducer(kafka);
+  const producer = await connectRetryingProducer(kafka);
   await producer.send({ topic: 'kept', acks: -1, messages: [{ key: 'a', value: '1', partition: 1 }] });
   await producer.disconnect();
   expect(await cluster.down()).toBe(0);

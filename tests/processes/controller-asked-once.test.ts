@@ -4,7 +4,10 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
-import { TopicAdminWorkload, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
+import {
+  TopicAdminWorkload,
+  type RoundRobinRequestSender,
+} from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
@@ -71,7 +74,7 @@ test('a forwarded admin request is not retried, and its response never misreport
   const senders = await Promise.all(
     Array.from({ length: adminCount }, async () => {
       const clients = await Promise.all(brokerAddresses.map((address) => RawClient.connect(address)));
-      const ask: RoundRobinSend = (turn, api, request) => {
+      const ask: RoundRobinRequestSender = (turn, api, request) => {
         const client = clients[turn % clients.length];
         if (client === undefined) throw new Error('no broker');
         return client.ask(api, latestStableVersion(api as Api), request);

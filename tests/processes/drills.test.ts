@@ -23,7 +23,7 @@ import {
   createTemporaryDirectory,
   TestCluster,
 } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
@@ -443,7 +443,7 @@ test('after the app is killed during a drill, the next start reverts only the qu
     producers: Object.fromEntries(ids.map((id) => [id, { topic: 'orders' }])),
     steps: [...ids.map((of) => ({ quota: { of, bytesPerSecond: 8000 } })), { wait: '60s' }],
   });
-  const page = await ContractClient.connect(first.cluster.ready.uiUrl ?? '');
+  const page = await WebSocketApiClient.connect(first.cluster.ready.uiUrl ?? '');
   cleanUps.push(() => page.close());
   await page.request('drill.run', { source });
   await eventually(

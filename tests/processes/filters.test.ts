@@ -3,7 +3,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const recordCount = 40;
@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterAll(() => cluster.down());
 
 test('the engine stays responsive while an expensive filter runs', async () => {
-  const page = await ContractClient.connect(cluster.ready.uiUrl ?? '');
+  const page = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   const expression = Array.from({ length: words }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
   const read = {
     topic: 'heavy',

@@ -9,8 +9,8 @@ import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import {
   parseJsonRecord,
   formatRecordAsJson,
-  type FileRecord,
-  type MessageRecord,
+  type RecordFromFile,
+  type RecordWithoutPosition,
 } from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
@@ -42,17 +42,17 @@ async function topicOf(topic: string, numPartitions: number, configs: Record<str
   return topic;
 }
 
-const read = (topic: string): Promise<readonly MessageRecord[]> => readPartition(messages, topic);
+const read = (topic: string): Promise<readonly RecordWithoutPosition[]> => readPartition(messages, topic);
 
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
-const plainly = ({ key, value, headers, timestamp }: MessageRecord | FileRecord): string =>
+const plainly = ({ key, value, headers, timestamp }: RecordWithoutPosition | RecordFromFile): string =>
   JSON.stringify([key, value, headers, timestamp], (_, part: unknown) =>
     part instanceof Uint8Array ? encodeHex(part) : part,
   );
 
 type Incoming = InputOf<'messages.produceMany'>['records'][number];
 const encoded = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
-const incoming = ({ key, value, headers, timestamp }: MessageRecord | FileRecord): Incoming => ({
+const incoming = ({ key, value, headers, timestamp }: RecordWithoutPosition | RecordFromFile): Incoming => ({
   partition: 0,
   key: encoded(key),
   value: encoded(value),
@@ -100,7 +100,7 @@ test('random records are unchanged after an export and import, and after the act
       count: 1,
     });
   }
-  const untimed = (record: MessageRecord): string => plainly({ ...record, timestamp: 0 });
+  const untimed = (record: RecordWithoutPosition): string => plainly({ ...record, timestamp: 0 });
   expect((await read(again)).map(untimed)).toEqual(records.slice(0, 60).map(untimed));
 
   const target = await topicOf('sent-on', 1, anyTime);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createTopic } from '../support/kafkajs.ts';
 
 const password = 'kept-from-others';
@@ -60,7 +60,7 @@ test('doctor warns about PLAIN without TLS', async () => {
 
 test('the workload, commands and broker restarts work with the plaintext port closed', async () => {
   const { dataDir, uiUrl } = cluster.ready;
-  const page = await ContractClient.connect(uiUrl ?? '');
+  const page = await WebSocketApiClient.connect(uiUrl ?? '');
   await page.request('workload.start', { messagesPerSecond: 20 });
   page.close();
   expect(await runHighwaterCli('quorum', 'status', '--data', dataDir)).toMatchObject({ code: 0 });

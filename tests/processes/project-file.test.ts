@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { ProjectReport } from '../../main/host/project/project-report.ts';
-import { createTemporaryDirectory, eventually, TestCluster, type ReadyLine } from '../support/cluster.ts';
+import { createTemporaryDirectory, eventually, TestCluster, type ClusterReadyJson } from '../support/cluster.ts';
 import { connectMessageHandlers, readPartition } from '../support/messages.ts';
 
 const directory = createTemporaryDirectory();
@@ -26,7 +26,7 @@ async function up(text: string): Promise<{ running: TestCluster; report: Project
     '--data',
     join(directory.path, 'data'),
   );
-  const ready: ReadyLine & { project?: ProjectReport } = cluster.ready;
+  const ready: ClusterReadyJson & { project?: ProjectReport } = cluster.ready;
   return { running: cluster, report: ready.project };
 }
 

@@ -13,7 +13,7 @@ import {
   isAlive,
   createTemporaryDirectory,
   TestCluster,
-  type ReadyLine,
+  type ClusterReadyJson,
 } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -24,18 +24,18 @@ afterEach(async () => {
 
 const small = ['up', '--json', '--ephemeral', '--port', '0', '--brokers', '1'];
 
-function firstLine(child: ChildProcess): Promise<ReadyLine> {
+function firstLine(child: ChildProcess): Promise<ClusterReadyJson> {
   return new Promise((resolve, reject) => {
     let output = '';
     child.stdout?.on('data', (part: Buffer) => {
       output += part.toString();
-      if (output.includes('\n')) resolve(JSON.parse(output.split('\n', 1)[0] ?? '') as ReadyLine);
+      if (output.includes('\n')) resolve(JSON.parse(output.split('\n', 1)[0] ?? '') as ClusterReadyJson);
     });
     child.on('exit', () => reject(new Error(`ended: ${output}`)));
   });
 }
 
-const isGone = ({ dataDir, supervisorPid, brokers }: ReadyLine) =>
+const isGone = ({ dataDir, supervisorPid, brokers }: ClusterReadyJson) =>
   !isAlive(supervisorPid) && brokers.every(({ pid }) => !isAlive(pid)) && !existsSync(dataDir);
 
 test('with --with-parent, killing the test runner leaves no process or directory behind', async () => {
@@ -137,7 +137,7 @@ test('the GitHub Action leaves a cluster running and exports its address', async
   });
   expect(await new Promise((resolve) => step.on('exit', resolve))).toBe(0);
   const json = /^json=(.*)$/m.exec(readFileSync(join(path, 'output'), 'utf8'))?.[1] ?? '';
-  const ready = JSON.parse(json) as ReadyLine;
+  const ready = JSON.parse(json) as ClusterReadyJson;
   cleanUps.push(() => process.kill(ready.supervisorPid, 'SIGTERM'));
   expect(ready).toMatchObject({ project: { changes: ['created topic orders'] } });
   expect(isAlive(ready.supervisorPid)).toBe(true);

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, test } from 'vitest';
-import { issueCertificate, type Certificate } from '../../main/cluster/security/certificates.ts';
+import { issueCertificate, type CertificateWithKey } from '../../main/cluster/security/certificates.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
+import { createTopic, connectRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const dayMs = 86_400_000;
@@ -39,7 +39,7 @@ test('the broker reloads an overwritten certificate when the keystore location i
   const address = securedBootstrap ?? '';
   const tls = join(dataDir, 'highwater', 'tls');
   const text = (name: string): string => readFileSync(join(tls, name), 'utf8');
-  const authority: Certificate = { certificate: text('ca.pem'), privateKey: text('ca-key.pem') };
+  const authority: CertificateWithKey = { certificate: text('ca.pem'), privateKey: text('ca-key.pem') };
   const set = async (value: string) => {
     const client = await RawClient.connect(bootstrap);
     const resources = [{ resourceType: 4, resourceName: '1', configs: [{ name: setting, configOperation: 0, value }] }];
@@ -55,7 +55,7 @@ test('the broker reloads an overwritten certificate when the keystore location i
 
   await createTopic(createKafkaJsClient(bootstrap), 'lasting', 1, 1);
   const kafka = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, ssl: { ca: authority.certificate } });
-  const producer = await connectDurableProducer(kafka);
+  const producer = await connectRetryingProducer(kafka);
   const before = await endMsAt(address);
   const path = join(tls, 'broker.pem');
   await renew('CN=somebody-else', 800);

@@ -8,7 +8,7 @@ import { connectInProcess } from '../../app/cli/in-process.ts';
 import { readMessages } from '../../app/cli/mcp/find-records.ts';
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
-import { Messages } from '../../main/cluster/messages/messages.ts';
+import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
@@ -54,7 +54,10 @@ export async function startMessageSearchHarness() {
   const registry = new LogBackedRegistry(connect(), runtime.clock);
   await world.settle(registry.open(), 30_000);
   const schemas = createLocalSchemaHandlers(registry);
-  const handlers = { ...schemas, ...new Messages(connect(), runtime, () => schemas).handlers() } as EndpointHandlers;
+  const handlers = {
+    ...schemas,
+    ...new MessageEndpointHandlers(connect(), runtime, () => schemas).handlers(),
+  } as EndpointHandlers;
   const client = connectInProcess({ handlers, subscribe: () => () => undefined });
   const request: Bridge['request'] = (endpoint, input) => world.settle(client.request(endpoint, input), 60_000);
   const bridge: Bridge = { request, subscribe: client.subscribe };

@@ -5,13 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import type { DrillRunRecord, ReplayRecord } from '../../main/contract/drill-views.ts';
+import type { DrillRunRecord, DrillReplayData } from '../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../main/contract/views.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
-import { LiveStage } from '../../renderer/features/stage/live-stage.ts';
+import { LiveDiagramBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
-import { isDown, type StageState } from '../../renderer/features/stage/stage-state.ts';
+import { isDown, type ClusterDiagramState } from '../../renderer/features/stage/stage-state.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
 
 const topic = 'payments';
@@ -48,7 +48,7 @@ function journalState(events: readonly JournalEvent[]): Record<string, unknown> 
   return state;
 }
 
-function shownState({ brokers, partitions, controllerId }: StageState): Record<string, unknown> {
+function shownState({ brokers, partitions, controllerId }: ClusterDiagramState): Record<string, unknown> {
   const state: Record<string, unknown> = { controller: controllerId };
   for (const broker of brokers) {
     state[`broker ${broker.id}`] = isDown(broker) ? 'down' : broker.process === 'paused' ? 'paused' : 'up';
@@ -82,7 +82,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
     });
 
     test('matches the journal in the live view, at each event', () => {
-      const live = new LiveStage();
+      const live = new LiveDiagramBuilder();
       let model = buildClusterModel(run.snapshot);
       const samples = run.deltas.map(({ delta }) => delta);
       events.forEach((event, index) => {
@@ -115,7 +115,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
     test('is the same in the HTML report as in a replay of the full run', () => {
       const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
       const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
-      const embedded = new StageReplay((JSON.parse(data) as { run: ReplayRecord }).run);
+      const embedded = new StageReplay((JSON.parse(data) as { run: DrillReplayData }).run);
       for (const atMs of [...replay.stops(topic), run.elapsedMs])
         expect(embedded.at(atMs, topic)).toEqual(replay.at(atMs, topic));
       expect(data.match(/.{20}(__consumer_offsets|127\.0\.0\.1|\/data)/g)).toBeNull();

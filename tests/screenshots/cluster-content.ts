@@ -2,7 +2,7 @@
 
 import { CompressionTypes, type Consumer, type Kafka } from 'kafkajs';
 import type { AclView, QuotaEntityView, QuotaKey } from '../../main/contract/endpoints/access.ts';
-import type { ContractClient } from '../support/contract-client.ts';
+import type { WebSocketApiClient } from '../support/contract-client.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ShareMember } from '../support/share-member.ts';
 
@@ -10,7 +10,7 @@ const accounts = 40;
 const rounds = 40;
 const statement = 'A line of the statement of this account. '.repeat(10);
 
-export async function createUsersQuotasAndAcls(client: ContractClient): Promise<void> {
+export async function createUsersQuotasAndAcls(client: WebSocketApiClient): Promise<void> {
   for (const user of ['billing', 'reporting', 'checkout']) {
     await client.request('access.setPassword', { user, password: `${user}-secret` });
   }

@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { authorizerConfig, TestCluster } from '../support/cluster.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createUsersQuotasAndAcls, populateScreenshotCluster } from './cluster-content.ts';
 import { type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { shrinkPng } from './small-png.ts';
@@ -45,7 +45,7 @@ try {
     wanted.filter(({ isSecured }) => isSecured),
     ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig],
     async ({ uiUrl }) => {
-      const client = await ContractClient.connect(uiUrl);
+      const client = await WebSocketApiClient.connect(uiUrl);
       await createUsersQuotasAndAcls(client);
       return () => Promise.resolve(client.close());
     },

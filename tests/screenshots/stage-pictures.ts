@@ -17,7 +17,7 @@ import { chromium, type Page } from '@playwright/test';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { JournalKind } from '../../main/core/journal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
-import { readReportPlayer } from '../../main/rehearsal/drills/report/replay.ts';
+import { readReportReplayScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
@@ -79,7 +79,7 @@ async function openReport(run: DrillRunRecord): Promise<Page> {
   page.on('pageerror', (error) => {
     throw error;
   });
-  await page.setContent(renderHtmlReport(run, readReportPlayer(nodeRuntime().disk, 'dist/drills')));
+  await page.setContent(renderHtmlReport(run, readReportReplayScript(nodeRuntime().disk, 'dist/drills')));
   await page.addStyleTag({
     content: `@font-face{font-family:'Inter Variable';font-weight:100 900;src:url(data:font/woff2;base64,${font})}`,
   });

@@ -16,13 +16,13 @@ import { TransactionalCopier } from './clients/copier.ts';
 import { ConsumerProtocolMember } from './clients/consumer-member.ts';
 import { ClassicGroupMember } from './clients/group-member.ts';
 import { SimulatedProducer } from './clients/producer.ts';
-import { readCommittedOffsets, readTopic, type IsolationLevelName } from './clients/read-back.ts';
+import { readCommittedOffsets, readFinalTopicLogs, type IsolationLevelName } from './clients/read-back.ts';
 import { recreatedTopic, TopicRecreator } from './clients/recreator.ts';
 import { LogDirReplicaMover } from './clients/replica-mover.ts';
 import { SettingsAdmin } from './clients/settings-admin.ts';
 import { ShareGroupWorkload } from './clients/share-group.ts';
 import { SimulatedClient } from './clients/simulated-client.ts';
-import { TailReader } from './clients/tail-reader.ts';
+import { TopicTailReader } from './clients/tail-reader.ts';
 import { RecordDeleter } from './clients/trimmer.ts';
 import { VoterAdmin } from './clients/voter-admin.ts';
 import type { VoterChangeMode } from './fault-plan.ts';
@@ -73,7 +73,7 @@ export const copiersGroupName = 'copiers';
 /** The topics that exactly-once copying depends on. */
 export const copierTopics: readonly string[] = [topics[0], copiesTopic, '__consumer_offsets', '__transaction_state'];
 /** The topics that the KIP-848 consumer group depends on. */
-export const consumerGroupTopics: readonly string[] = [topics[1], '__consumer_offsets'];
+export const consumerProtocolGroupTopics: readonly string[] = [topics[1], '__consumer_offsets'];
 /** The topic that the share group consumes. */
 const jobsTopic = 'jobs';
 /** The topics that the share group depends on. */
@@ -111,7 +111,7 @@ export class ClientFleet {
   #sideTopics: readonly OptionalTopic[] = [];
   #trimmer: RecordDeleter | null = null;
   #mover: LogDirReplicaMover | null = null;
-  #committedCopies: TailReader | null = null;
+  #committedCopies: TopicTailReader | null = null;
   readonly #consumerProtocolMembers: ConsumerProtocolMember[] = [];
   readonly #consumerProtocolClients: SimulatedClient[] = [];
   #consumerProtocolLoops: Promise<void>[] = [];
@@ -163,7 +163,11 @@ export class ClientFleet {
       const isolation = random.below(2) === 0 ? 'read_uncommitted' : 'read_committed';
       const client = this.#client(`tail-${index}`);
       this.#readerClients.push(client);
-      void new TailReader(client, { topic, isolation, pauseMs: 60 + random.below(150) }, this.#options.history).run();
+      void new TopicTailReader(
+        client,
+        { topic, isolation, pauseMs: 60 + random.below(150) },
+        this.#options.history,
+      ).run();
     }
     if (random.below(2) === 0) await this.#startCopying(replicationFactor);
     if (random.below(2) === 0) this.#startConsumerProtocolGroup();
@@ -299,7 +303,7 @@ export class ClientFleet {
     const client = this.#client(`tail-${name}`);
     this.#readerClients.push(client);
     const reading = { topic: name, isolation: 'read_uncommitted', pauseMs: 60 + random.below(150) } as const;
-    void new TailReader(client, reading, history).run();
+    void new TopicTailReader(client, reading, history).run();
     if (isWandering) this.#startMover(name);
     if (!isTrimmed) return;
     const trimmer = this.#client('trimmer');
@@ -339,7 +343,7 @@ export class ClientFleet {
     for (const isolation of ['read_committed', 'read_uncommitted'] as const) {
       const client = this.#client(`tail-${isolation}`);
       this.#readerClients.push(client);
-      const reader = new TailReader(client, { topic: copiesTopic, isolation, pauseMs: 80 }, history);
+      const reader = new TopicTailReader(client, { topic: copiesTopic, isolation, pauseMs: 80 }, history);
       if (isolation === 'read_committed') this.#committedCopies = reader;
       void reader.run();
     }
@@ -572,7 +576,7 @@ export class ClientFleet {
   async readBack(isCopyingLost: boolean): Promise<FinalLog[]> {
     const readAll = (topic: string, isolation: IsolationLevelName): Promise<FinalLog[]> => {
       this.waitingFor = `${topic} to be read back (${isolation})`;
-      return readTopic(this.#watcher, topic, isolation);
+      return readFinalTopicLogs(this.#watcher, topic, isolation);
     };
     const logs: FinalLog[] = [];
     for (const topic of this.#plainTopics) logs.push(...(await readAll(topic, 'read_uncommitted')));

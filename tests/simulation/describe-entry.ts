@@ -2,7 +2,7 @@
 
 import type { JournalEntry } from '../../main/core/journal.ts';
 
-export function describeEntry(entry: JournalEntry): string {
+export function formatJournalEntry(entry: JournalEntry): string {
   const { kind, ...facts } = entry;
   const words = Object.entries(facts).map(
     ([name, value]) => `${name} ${Array.isArray(value) ? `[${value.join(',')}]` : String(value)}`,

@@ -38,11 +38,11 @@ export type FaultKind =
  * - `transaction.ending`: a client sends EndTxn.
  * - `records.deleted`: a client has received a successful DeleteRecords response.
  * - `voter.leaving`: a client sends RemoveRaftVoter to the quorum leader.
- * - `RequestTrigger`: a broker has sent one of the requests in `requestTriggers`.
+ * - `InterBrokerRequestTrigger`: a broker has sent one of the requests in `requestTriggers`.
  */
-export type TriggerEvent =
-  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | RequestTrigger;
-export type RequestTrigger = (typeof requestTriggers)[number];
+export type FaultTriggerEvent =
+  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | InterBrokerRequestTrigger;
+export type InterBrokerRequestTrigger = (typeof requestTriggers)[number];
 
 /**
  * Inter-broker requests that can trigger a fault. They are so rare and brief that a randomly timed fault would seldom
@@ -69,7 +69,7 @@ export type PlannedFault = {
    * The event that triggers the fault, or null if it simply starts at `atMs`. A triggered fault waits for such an event
    * after `atMs`, and hits the broker where the event occurred.
    */
-  readonly on: JournalKind | TriggerEvent | null;
+  readonly on: JournalKind | FaultTriggerEvent | null;
   /** The delay between the triggering event and the fault. */
   readonly delayMs?: number;
 };

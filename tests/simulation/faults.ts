@@ -3,7 +3,7 @@
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { describeFault, type FaultEpisode, type PlannedFault, type TriggerEvent } from './fault-plan.ts';
+import { describeFault, type FaultEpisode, type PlannedFault, type FaultTriggerEvent } from './fault-plan.ts';
 import { secondaryLogDirectory } from './log-directories.ts';
 import { ledgerTopicName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
@@ -75,7 +75,7 @@ export class FaultApplier {
    * Applies the faults that are waiting for this trigger event. If the event is a request, `other` is its destination
    * broker.
    */
-  onTrigger(broker: number, moment: TriggerEvent, other: number | null = null): void {
+  onTrigger(broker: number, moment: FaultTriggerEvent, other: number | null = null): void {
     this.#trigger(broker, moment, other);
   }
 

@@ -17,7 +17,7 @@ import {
 } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /** The result of one fetch from one partition. */
-export type ReadResult = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
+export type PartitionFetchDetails = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
 type OffsetCommitDetails = Omit<Extract<HistoryEvent, { type: 'committed' }>, 'type' | 'atMs'>;
 type AssignmentDetails = Omit<Extract<HistoryEvent, { type: 'owned' }>, 'type' | 'atMs'>;
 type HeldPartitionDetails = Omit<Extract<HistoryEvent, { type: 'held' }>, 'type' | 'atMs'>;
@@ -180,7 +180,7 @@ export class HistoryRecorder {
     this.#note(reader, `its position ${offset} in ${topic}-${partition} is out of range`);
   }
 
-  read(details: ReadResult): void {
+  read(details: PartitionFetchDetails): void {
     this.events.push({ type: 'read', atMs: this.#nowMs(), ...details });
     const { reader, topic, partition, records, leader, leaderEpoch, highWatermark } = details;
     this.#highWatermarks.set(`${topic}-${partition}`, highWatermark ?? 0);

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { predictOutage } from '../../main/contract/outage/predict-outage.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { randomOutageLayout } from './outage-layout.ts';
-import { OutageTrial } from './outage-trial.ts';
+import { OutageSimulation } from './outage-trial.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 
 /**
@@ -20,7 +20,7 @@ it.each(seeds)(
   'the outage prediction for random layout %i matches the behavior of the simulated brokers',
   async (seed) => {
     const layout = randomOutageLayout(new SimulatedWorld({ seed }).random);
-    const trial = new OutageTrial(seed, layout);
+    const trial = new OutageSimulation(seed, layout);
     await trial.start();
     const before = await trial.describe();
     const prediction = predictOutage(before, layout.targets);

@@ -2,7 +2,7 @@
 // an outage.
 
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
-import type { OutageCluster } from '../../main/contract/outage/outage-cluster.ts';
+import type { ClusterBeforeOutage } from '../../main/contract/outage/outage-cluster.ts';
 import { NetworkError, type Runtime } from '../../main/runtime/runtime.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -31,7 +31,7 @@ const firstControllerPort = 19192;
 /** One transactional id for each of the three partitions of `__transaction_state`. */
 const transactionalIds = ['a', 'b', 'c'];
 
-export class OutageTrial {
+export class OutageSimulation {
   readonly #layout: OutageLayout;
   readonly #cluster: SimulatedCluster;
   readonly #topicIds = new Map<string, string>();
@@ -89,7 +89,7 @@ export class OutageTrial {
    * Returns the cluster description from which the outage is predicted. Replica assignments, ISRs and ELRs are read
    * from the brokers.
    */
-  async describe(): Promise<OutageCluster> {
+  async describe(): Promise<ClusterBeforeOutage> {
     const { brokers, voterCount, topics, groups, offsetsTopic, transactionTopic } = this.#layout;
     const described = await this.#cluster.ask(this.#anyBroker, describeTopicPartitionsApi, { topics: [] });
     return {

@@ -14,12 +14,12 @@ import {
   copierTopics,
   firstClientNodeId,
   classicGroupName,
-  consumerGroupTopics,
+  consumerProtocolGroupTopics,
   consumerProtocolGroupName,
   shareGroupTopics,
 } from './client-fleet.ts';
 import { CommittedMetadata } from './committed-metadata.ts';
-import { describeEntry } from './describe-entry.ts';
+import { formatJournalEntry } from './describe-entry.ts';
 import { planFaults, type PlannedFault, type FaultPlan } from './fault-plan.ts';
 import { FaultApplier } from './faults.ts';
 import { HistoryRecorder } from './history-recorder.ts';
@@ -34,7 +34,7 @@ import { compareReplicas, readLogEndOffsetsOnDisk, ClusterInvariantChecks } from
 
 export type InvariantViolation = { readonly rule: string; readonly message: string };
 
-export type SeedOutcome = {
+export type SeedRunOutcome = {
   readonly seed: number;
   readonly violations: readonly InvariantViolation[];
   readonly counts: HistoryCounts;
@@ -48,7 +48,7 @@ export type SeedOutcome = {
   readonly journal: SimulationJournal;
 };
 
-export type SeedOptions = {
+export type SeedRunOptions = {
   readonly seed: number;
   /** Overrides the plan generated from the seed, for example with a shrunk one. */
   readonly plan?: FaultPlan;
@@ -90,7 +90,7 @@ const slowMoves = { 'replica.alter.log.dirs.io.max.bytes.per.second': '12000' };
 /** Trims the metadata log so quickly that a node may need a snapshot after only a short downtime. */
 const shortMetadataRetention = { 'metadata.max.retention.bytes': '3000' };
 
-export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
+export function runSeed(options: SeedRunOptions): Promise<SeedRunOutcome> {
   return new SeedRun(options).run();
 }
 
@@ -113,7 +113,7 @@ class SeedRun {
   /** The offset up to which the metadata log has been collected. */
   #collectedTo = 0;
 
-  constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedOptions) {
+  constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedRunOptions) {
     this.#seed = seed;
     this.#plan = plan;
     this.#journal = new SimulationJournal(isTraced);
@@ -150,7 +150,7 @@ class SeedRun {
       },
       onTelemetry: (broker, life, telemetry) => {
         for (const event of telemetry.events) {
-          note(`broker-${broker}`, describeEntry(event.entry));
+          note(`broker-${broker}`, formatJournalEntry(event.entry));
           this.#faults.onEvent(broker, event);
           if (event.entry.kind === 'quorum.leaderElected') this.#collectCommitted();
         }
@@ -213,7 +213,7 @@ class SeedRun {
     });
   }
 
-  async run(): Promise<SeedOutcome> {
+  async run(): Promise<SeedRunOutcome> {
     const world = this.#world;
     // Load the compression codecs before the run. Node before 22.15 loads zstd asynchronously, and the virtual clock
     // would not wait for it.
@@ -408,7 +408,7 @@ class SeedRun {
     const isCopyingLost = copierTopics.some(mayHave);
     const lost = {
       isCopyingLost,
-      isReadingLost: consumerGroupTopics.some(mayHave),
+      isReadingLost: consumerProtocolGroupTopics.some(mayHave),
       isSharingLost: shareGroupTopics.some(mayHave),
     };
     await this.#settle('end', () => this.#clients.end(lost), recoveryMsMax);

@@ -6,10 +6,10 @@
 // - `--seed 7 --shrink` removes faults from the seed's plan for as long as it still fails.
 
 import { parseArgs } from 'node:util';
-import { NodeStopped } from '../../main/runtime/simulated/node-life.ts';
+import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
 import { describeFault, planFaults, type FaultPlan } from './fault-plan.ts';
 import { regressionSeeds } from './found-seeds.ts';
-import { runSeed, type SeedOutcome } from './run-seed.ts';
+import { runSeed, type SeedRunOutcome } from './run-seed.ts';
 import { shrinkFaultPlan } from './shrink.ts';
 
 const { values } = parseArgs({
@@ -25,16 +25,16 @@ const { values } = parseArgs({
 const strayErrors: string[] = [];
 process.on('unhandledRejection', (error) => {
   // NodeStopped is expected. It is thrown when an async function resumes after its simulated node has stopped.
-  if (error instanceof NodeStopped) return;
+  if (error instanceof NodeStoppedError) return;
   strayErrors.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });
 
-function withStrayErrors(outcome: SeedOutcome): SeedOutcome {
+function withStrayErrors(outcome: SeedRunOutcome): SeedRunOutcome {
   const stray = strayErrors.splice(0).map((message) => ({ rule: 'unhandled-rejection', message }));
   return stray.length === 0 ? outcome : { ...outcome, violations: [...outcome.violations, ...stray] };
 }
 
-const run = async (seed: number, plan?: FaultPlan, isTraced = false): Promise<SeedOutcome> =>
+const run = async (seed: number, plan?: FaultPlan, isTraced = false): Promise<SeedRunOutcome> =>
   withStrayErrors(await runSeed({ seed, isTraced, ...(plan === undefined ? {} : { plan }) }));
 
 function printPlan(plan: FaultPlan): void {
@@ -62,7 +62,7 @@ async function runOne(seed: number): Promise<number> {
   return outcome.violations.length;
 }
 
-function failsAlike(outcome: SeedOutcome, rules: ReadonlySet<string>): boolean {
+function failsAlike(outcome: SeedRunOutcome, rules: ReadonlySet<string>): boolean {
   return outcome.violations.some((violation) => rules.has(violation.rule));
 }
 

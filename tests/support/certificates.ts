@@ -1,16 +1,20 @@
 // Test certificates, generated once per process: two CAs, broker certificates and client certificates.
 
-import { createAuthority, issueCertificate, type Certificate } from '../../main/cluster/security/certificates.ts';
+import {
+  createAuthority,
+  issueCertificate,
+  type CertificateWithKey,
+} from '../../main/cluster/security/certificates.ts';
 
 const dayMs = 86_400_000;
 
 export type TestCertificates = {
-  readonly authority: Certificate;
-  readonly broker: Certificate;
-  readonly expiredBroker: Certificate;
-  readonly client: Certificate;
+  readonly authority: CertificateWithKey;
+  readonly broker: CertificateWithKey;
+  readonly expiredBroker: CertificateWithKey;
+  readonly client: CertificateWithKey;
   /** A client certificate issued by a different CA. */
-  readonly stranger: Certificate;
+  readonly stranger: CertificateWithKey;
 };
 
 let made: Promise<TestCertificates> | null = null;

@@ -15,7 +15,7 @@ import { parsePrometheusText } from './prometheus-text.ts';
 
 export { isProcessRunning as isAlive };
 
-export type ReadyLine = {
+export type ClusterReadyJson = {
   readonly version: string;
   readonly kafkaVersion: string;
   readonly supervisorPid: number;
@@ -57,11 +57,11 @@ export function runHighwaterCli(...args: string[]): Promise<CommandResult> {
 }
 
 export class TestCluster {
-  readonly ready: ReadyLine;
+  readonly ready: ClusterReadyJson;
   readonly supervisor: ChildProcess;
   readonly #output: { text: string };
 
-  private constructor(ready: ReadyLine, supervisor: ChildProcess, output: { text: string }) {
+  private constructor(ready: ClusterReadyJson, supervisor: ChildProcess, output: { text: string }) {
     this.ready = ready;
     this.supervisor = supervisor;
     this.#output = output;
@@ -94,7 +94,7 @@ export class TestCluster {
       });
       supervisor.on('exit', (code) => reject(new Error(`highwater up ended with code ${code}: ${output.text}`)));
     });
-    const ready = JSON.parse(line) as ReadyLine | { readonly error: unknown };
+    const ready = JSON.parse(line) as ClusterReadyJson | { readonly error: unknown };
     if ('error' in ready) throw new Error(`highwater up refused: ${line}`);
     return new TestCluster(ready, supervisor, output);
   }

@@ -5,7 +5,7 @@ import { WebSocket } from 'ws';
 import { ContractClient as Client } from '../../main/contract/client.ts';
 import type { HostMessage } from '../../main/contract/contract.ts';
 
-export class ContractClient extends Client {
+export class WebSocketApiClient extends Client {
   readonly close: () => void;
 
   private constructor(socket: WebSocket) {
@@ -18,12 +18,12 @@ export class ContractClient extends Client {
     socket.on('error', (error) => this.rejectPending(error));
   }
 
-  static async connect(url: string): Promise<ContractClient> {
+  static async connect(url: string): Promise<WebSocketApiClient> {
     const { host, searchParams } = new URL(url);
     const socket = new WebSocket(`ws://${host}/api?token=${searchParams.get('token') ?? ''}`, {
       origin: `http://${host}`,
     });
     await once(socket, 'open');
-    return new ContractClient(socket);
+    return new WebSocketApiClient(socket);
   }
 }

@@ -2,14 +2,14 @@
 // page uses.
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
-import { Messages } from '../../main/cluster/messages/messages.ts';
+import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';
 import { untruncatedPreviewBytes } from '../../main/contract/endpoints/messages.ts';
-import type { MessageRecord } from '../../main/serde/records/record-text.ts';
+import type { RecordWithoutPosition } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { messageToRecord } from '../../renderer/features/messages/message-parts.ts';
 import type { TestCluster } from './cluster.ts';
 
-export type MessageHandlers = ReturnType<Messages['handlers']>;
+export type MessageHandlers = ReturnType<MessageEndpointHandlers['handlers']>;
 
 export function connectMessageHandlers({ brokerAddresses }: TestCluster): {
   readonly messages: MessageHandlers;
@@ -21,15 +21,18 @@ export function connectMessageHandlers({ brokerAddresses }: TestCluster): {
     return { host, port: Number(port) };
   });
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'messages-test' });
-  return { messages: new Messages(client, runtime).handlers(), close: () => client.close() };
+  return { messages: new MessageEndpointHandlers(client, runtime).handlers(), close: () => client.close() };
 }
 
 /** Reads all records of partition 0 in offset order. */
-export async function readPartition(messages: MessageHandlers, topic: string): Promise<readonly MessageRecord[]> {
+export async function readPartition(
+  messages: MessageHandlers,
+  topic: string,
+): Promise<readonly RecordWithoutPosition[]> {
   const from = { kind: 'oldest' } as const;
   const isolation = 'read_uncommitted' as const;
   const begin = await messages['messages.positions']({ topic, partitions: [0], from, isolation });
-  const found: MessageRecord[] = [];
+  const found: RecordWithoutPosition[] = [];
   let positions = [...begin.positions];
   for (let atEnd = false; !atEnd;) {
     const query = { topic, positions, until: [], isolation, text: '', expression: '', control: false };

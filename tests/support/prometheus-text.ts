@@ -1,14 +1,18 @@
 // A strict parser for the Prometheus text exposition format. It rejects split metric families, samples without a
 // preceding TYPE, duplicate label sets, and invalid names or values.
 
-export type ParsedSample = { readonly labels: Readonly<Record<string, string>>; readonly value: number };
+export type ParsedMetricSample = { readonly labels: Readonly<Record<string, string>>; readonly value: number };
 
-export type ParsedFamily = { readonly type: string; readonly help: string; readonly samples: ParsedSample[] };
+export type ParsedMetricFamily = {
+  readonly type: string;
+  readonly help: string;
+  readonly samples: ParsedMetricSample[];
+};
 
-export function parsePrometheusText(text: string): Map<string, ParsedFamily> {
+export function parsePrometheusText(text: string): Map<string, ParsedMetricFamily> {
   if (!text.endsWith('\n')) throw new Error('the last line must end with a line feed');
-  const families = new Map<string, ParsedFamily>();
-  let current: { name: string; family: ParsedFamily } | null = null;
+  const families = new Map<string, ParsedMetricFamily>();
+  let current: { name: string; family: ParsedMetricFamily } | null = null;
   let help: { name: string; text: string } | null = null;
   for (const line of text.slice(0, -1).split('\n')) {
     if (line.startsWith('# HELP ')) {
@@ -35,7 +39,7 @@ export function parsePrometheusText(text: string): Map<string, ParsedFamily> {
   return families;
 }
 
-function parseSample(line: string): ParsedSample & { readonly name: string } {
+function parseSample(line: string): ParsedMetricSample & { readonly name: string } {
   const match = /^([a-zA-Z_:][a-zA-Z0-9_:]*)(?:\{(.*)\})? (\S+)$/.exec(line);
   if (match === null) throw new Error(`not a sample: ${line}`);
   const [, name = '', labelText = '', valueText = ''] = match;

@@ -29,7 +29,7 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import type { ReplicationConfig } from '../../main/broker/replication/contract.ts';
-import { NodeLeaderConnections } from '../../main/broker/replication/node-leader-connections.ts';
+import { NetworkLeaderConnections } from '../../main/broker/replication/node-leader-connections.ts';
 import type { Partition } from '../../main/broker/replication/partition.ts';
 import { ReplicaManager } from '../../main/broker/replication/replica-manager.ts';
 import { NetworkError } from '../../main/runtime/runtime.ts';
@@ -104,7 +104,7 @@ export class ReplicaNode {
       config: cluster.config,
       metadata: this.view,
       alterPartitions: { alterPartition: (request) => controller.alterPartition(id, request) },
-      connections: new NodeLeaderConnections(connections('fetcher'), connections('offsets'), 5000),
+      connections: new NetworkLeaderConnections(connections('fetcher'), connections('offsets'), 5000),
       journal,
       brokerEpoch: () => this.brokerEpoch,
       onStorageError: (topic, partition, error) => {

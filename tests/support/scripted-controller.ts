@@ -21,7 +21,7 @@ import type {
   AssignmentChanges,
   BrokerEndpoint,
   ClusterMetadata,
-  PartitionAssignment,
+  LocalReplicaAssignment,
 } from '../../main/broker/replication/contract.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 
@@ -29,7 +29,7 @@ type Registration = { readonly epoch: number; readonly isFenced: boolean; readon
 
 /** A node's view of the cluster as of the last change that it received. */
 export class NodeMetadataView implements ClusterMetadata {
-  readonly partitions = new Map<string, PartitionAssignment>();
+  readonly partitions = new Map<string, LocalReplicaAssignment>();
   readonly brokers = new Map<BrokerId, Registration>();
   readonly topicNames = new Map<TopicId, string>();
   config: LogConfig = defaultLogConfig;
@@ -69,10 +69,10 @@ export type ScriptedControllerNode = {
 };
 
 type Change =
-  { readonly partition: PartitionAssignment } | { readonly brokerId: BrokerId; readonly registration: Registration };
+  { readonly partition: LocalReplicaAssignment } | { readonly brokerId: BrokerId; readonly registration: Registration };
 
 export class ScriptedController {
-  readonly partitions = new Map<string, PartitionAssignment>();
+  readonly partitions = new Map<string, LocalReplicaAssignment>();
   readonly brokers = new Map<BrokerId, Registration>();
   /** All changes so far, in order. They are replayed to a node that starts late. */
   readonly history: Change[] = [];
@@ -222,7 +222,7 @@ export class ScriptedController {
 
   private validatePartition(
     from: BrokerId,
-    known: PartitionAssignment | undefined,
+    known: LocalReplicaAssignment | undefined,
     requested: AlterPartitionRequest['topics'][number]['partitions'][number],
   ): number {
     if (known === undefined) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
@@ -239,7 +239,7 @@ export class ScriptedController {
 
   // ── Recording and delivering changes ──
 
-  private electable(partition: PartitionAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
+  private electable(partition: LocalReplicaAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
     const alive = partition.replicas.find(
       (id) => id !== gone && inSync.includes(id) && this.brokers.get(id)?.isFenced === false,
     );
@@ -247,10 +247,10 @@ export class ScriptedController {
   }
 
   private change(
-    before: PartitionAssignment,
+    before: LocalReplicaAssignment,
     leader: BrokerId | -1,
     inSyncReplicas: readonly BrokerId[],
-  ): PartitionAssignment {
+  ): LocalReplicaAssignment {
     const leaderEpoch = leader === before.leader ? before.leaderEpoch : toLeaderEpoch(before.leaderEpoch + 1);
     return this.setPartition({
       ...before,
@@ -261,7 +261,7 @@ export class ScriptedController {
     });
   }
 
-  private setPartition(partition: PartitionAssignment): PartitionAssignment {
+  private setPartition(partition: LocalReplicaAssignment): LocalReplicaAssignment {
     this.partitions.set(`${partition.topicId}:${partition.partition}`, partition);
     this.history.push({ partition });
     this.scheduleDelivery();
@@ -289,7 +289,7 @@ export class ScriptedController {
     const { node } = state;
     const news = this.history.slice(state.deliveredCount);
     state.deliveredCount = this.history.length;
-    const changed = new Map<string, PartitionAssignment>();
+    const changed = new Map<string, LocalReplicaAssignment>();
     const removed: { topic: string; topicId: TopicId; partition: PartitionId }[] = [];
     for (const change of news) {
       if ('brokerId' in change) {

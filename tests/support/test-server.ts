@@ -22,7 +22,7 @@ import { RpcServer, type ServerLimits } from '../../main/wire/net/server.ts';
 
 export type TestServer = { readonly server: RpcServer; readonly problems: ConnectionProblem[] };
 
-export type TestHandlers = {
+export type TestServerHandlers = {
   readonly heartbeat?: Handler<HeartbeatRequest, Writable<HeartbeatResponse>>;
   readonly produce?: Handler<ProduceRequest, Writable<ProduceResponse>>;
 };
@@ -40,7 +40,7 @@ export const testFeatures = {
 };
 
 export async function startTestServer(
-  handlers: TestHandlers = {},
+  handlers: TestServerHandlers = {},
   limits: Partial<ServerLimits> = {},
   machine: { readonly clock: Clock; readonly network: Network } = { clock: nodeClock(), network: nodeNetwork() },
   mutedUntilMs: (connectionId: string) => number = () => 0,

@@ -2,19 +2,19 @@
 // machine.
 
 import { connect } from 'node:net';
-import { eventually, type ReadyLine, type ClusterStatusJson } from '../support/cluster.ts';
+import { eventually, type ClusterReadyJson, type ClusterStatusJson } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { runHighwaterCommand, startHighwaterCommand, type RunningCommand, type SystemUnderTest } from './system.ts';
 
 const startMsMax = 120_000;
 
 export class SmokeTestCluster {
-  readonly ready: ReadyLine;
+  readonly ready: ClusterReadyJson;
   readonly #system: SystemUnderTest;
   readonly #data: string;
   readonly #running: RunningCommand;
 
-  private constructor(system: SystemUnderTest, data: string, ready: ReadyLine, running: RunningCommand) {
+  private constructor(system: SystemUnderTest, data: string, ready: ClusterReadyJson, running: RunningCommand) {
     this.#system = system;
     this.#data = data;
     this.ready = ready;
@@ -44,7 +44,7 @@ export class SmokeTestCluster {
     await eventually('the cluster is ready', () => isOver || readyLine() !== undefined, startMsMax);
     const line = readyLine();
     if (line === undefined) throw new Error(`highwater up ended: ${running.output()}`);
-    return new SmokeTestCluster(system, directory, JSON.parse(line) as ReadyLine, running);
+    return new SmokeTestCluster(system, directory, JSON.parse(line) as ClusterReadyJson, running);
   }
 
   broker(verb: 'start' | 'kill' | 'pause' | 'resume', id: number): Promise<string> {

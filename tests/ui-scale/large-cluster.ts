@@ -5,7 +5,7 @@ import type { Consumer, Producer, Transaction } from 'kafkajs';
 import type { QuotaKey } from '../../main/contract/endpoints/access.ts';
 import { eventually } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
-import type { ContractClient } from '../support/contract-client.ts';
+import type { WebSocketApiClient } from '../support/contract-client.ts';
 
 export type ClusterSize = {
   readonly topics: number;
@@ -24,7 +24,7 @@ const openTransactions = 20;
 /** Number of concurrent topic creation requests. */
 const createConcurrency = 2;
 
-export const longTopicName = 'long';
+export const highVolumeTopicName = 'long';
 export const groupTopicName = formatTopicName(0);
 export const groupId = 'fifty';
 
@@ -32,7 +32,7 @@ export function formatTopicName(index: number): string {
   return `topic-${String(index).padStart(3, '0')}`;
 }
 
-export async function createTopics(client: ContractClient, size: ClusterSize): Promise<void> {
+export async function createTopics(client: WebSocketApiClient, size: ClusterSize): Promise<void> {
   const names = Array.from({ length: size.topics }, (_, index) => formatTopicName(index));
   const create = async (): Promise<void> => {
     for (let topic = names.shift(); topic !== undefined; topic = names.shift()) {
@@ -50,20 +50,25 @@ export async function createTopics(client: ContractClient, size: ClusterSize): P
     }
   };
   await Promise.all(Array.from({ length: createConcurrency }, create));
-  await client.request('topic.create', { topic: longTopicName, partitions: 6, replicationFactor: 1, configs: {} });
+  await client.request('topic.create', {
+    topic: highVolumeTopicName,
+    partitions: 6,
+    replicationFactor: 1,
+    configs: {},
+  });
 }
 
 /**
  * Fills the topic `long` with small records. With 10,000 records per batch, writing ten million takes a minute instead
  * of an hour.
  */
-export async function fillLongTopic(client: ContractClient, records: number): Promise<void> {
+export async function fillLongTopic(client: WebSocketApiClient, records: number): Promise<void> {
   let left = Math.ceil(records / recordsPerBatch);
   const produce = async (partition: number): Promise<void> => {
     while (left-- > 0) {
       const value = Buffer.from(JSON.stringify({ batch: left, amount: (left * 37) % 500 })).toString('base64');
       await client.request('messages.produce', {
-        topic: longTopicName,
+        topic: highVolumeTopicName,
         partition,
         key: Buffer.from(`key-${left % 1000}`).toString('base64'),
         value,
@@ -93,7 +98,7 @@ export async function startMembers(bootstrap: string, count: number): Promise<re
 
 /** Adds client quotas, users and open transactions. Returns a function that aborts the transactions. */
 export async function addQuotasUsersAndTransactions(
-  client: ContractClient,
+  client: WebSocketApiClient,
   bootstrap: string,
 ): Promise<() => Promise<void>> {
   for (let index = 0; index < limitedClients; index++) {

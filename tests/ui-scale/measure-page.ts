@@ -53,7 +53,7 @@ export async function measureScrollFrameTimes(
 }
 
 /** Measures the time from changing the URL hash until the element matching `selector` is painted. */
-export async function measureOpenMs(page: Page, hash: string, selector: string): Promise<number> {
+export async function measureScreenOpenTimeMs(page: Page, hash: string, selector: string): Promise<number> {
   return page.evaluate(
     ({ hash, selector }) =>
       new Promise<number>((resolve, reject) => {

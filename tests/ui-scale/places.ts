@@ -1,6 +1,6 @@
 // The screens that are measured on the cluster built by large-cluster.ts.
 
-import { groupId, groupTopicName, longTopicName } from './large-cluster.ts';
+import { groupId, groupTopicName, highVolumeTopicName } from './large-cluster.ts';
 
 /**
  * The screens whose opening time is measured. Each `ready` selector must match only on its own screen, so that the
@@ -18,8 +18,12 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
     hash: `#/topics/${groupTopicName}?tab=configs`,
     ready: row1(`Configs of ${groupTopicName}`),
   },
-  { name: 'A partition', hash: `#/topics/${longTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
-  { name: 'Messages of ten million', hash: `#/messages/${longTopicName}`, ready: row1(`Messages of ${longTopicName}`) },
+  { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
+  {
+    name: 'Messages of ten million',
+    hash: `#/messages/${highVolumeTopicName}`,
+    ready: row1(`Messages of ${highVolumeTopicName}`),
+  },
   { name: 'Groups', hash: '#/groups', ready: row1('Consumer groups') },
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: row1('Partitions of the group') },
   { name: 'What if', hash: '#/health?without=broker:1', ready: row1('Safe to restart now') },
@@ -58,7 +62,11 @@ export const scrollableLists: readonly { readonly name: string; readonly hash: s
     hash: `#/topics/${groupTopicName}`,
     scroller: tableOf(`Partitions of ${groupTopicName}`),
   },
-  { name: 'messages', hash: `#/messages/${longTopicName}`, scroller: tableOf(`Messages of ${longTopicName}`) },
+  {
+    name: 'messages',
+    hash: `#/messages/${highVolumeTopicName}`,
+    scroller: tableOf(`Messages of ${highVolumeTopicName}`),
+  },
   { name: 'the partitions of a group', hash: `#/groups/${groupId}`, scroller: tableOf('Partitions of the group') },
   { name: 'requests', hash: '#/requests', scroller: tableOf('Requests, newest first') },
   { name: 'the configs of a broker', hash: '#/brokers/1?tab=configs', scroller: tableOf('Configs of broker 1') },

@@ -15,12 +15,12 @@ import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { writeReportResults } from '../support/reports.ts';
-import { ContractClient } from '../support/contract-client.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
 import {
   addQuotasUsersAndTransactions,
   createTopics,
   fillLongTopic,
-  longTopicName,
+  highVolumeTopicName,
   type ClusterSize,
   startMembers,
   startTraffic,
@@ -28,7 +28,7 @@ import {
 import {
   countReceivedWebSocketTraffic,
   measureScrollFrameTimes,
-  measureOpenMs,
+  measureScreenOpenTimeMs,
   readPageCpuAndHeap,
   waitUntilScrollable,
 } from './measure-page.ts';
@@ -62,13 +62,13 @@ const rows = ['| what | measured |', '| --- | --- |'];
 
 const others = await measureMachineCpuPercent(3_000);
 const app = await TestCluster.app('--no-demo');
-const client = await ContractClient.connect(app.uiUrl);
+const client = await WebSocketApiClient.connect(app.uiUrl);
 const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await timed(`${size.topics} topics of ${size.partitions} partitions, RF ${size.replication}`, () =>
     createTopics(client, size),
   );
-  await timed(`${size.records} records in "${longTopicName}"`, () => fillLongTopic(client, size.records));
+  await timed(`${size.records} records in "${highVolumeTopicName}"`, () => fillLongTopic(client, size.records));
   const consumers = await timed(`${size.members} members`, () => startMembers(app.ready.bootstrap, size.members));
   const endClients = await timed('limits, users and open transactions', () =>
     addQuotasUsersAndTransactions(client, app.ready.bootstrap),
@@ -144,7 +144,7 @@ async function opening(page: Page, session: CDPSession): Promise<void> {
   for (let round = 0; round <= openingRounds; round++) {
     for (const { name, hash, ready } of measuredScreens) {
       const before = await readPageCpuAndHeap(session);
-      times.get(name)?.took.push(await measureOpenMs(page, hash, ready));
+      times.get(name)?.took.push(await measureScreenOpenTimeMs(page, hash, ready));
       times.get(name)?.work.push(1000 * ((await readPageCpuAndHeap(session)).taskSeconds - before.taskSeconds));
     }
   }

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { describeComparison, describeCloneNote } from '../../../main/contract/clone-text.ts';
 import type { ClusterComparison } from '../../../main/contract/comparison-views.ts';
 import { readAndCompare } from '../../../main/host/clone/compare-clusters.ts';
-import type { Requester } from '../../../main/host/clone/read-source.ts';
+import type { EndpointRequestFunction } from '../../../main/host/clone/read-source.ts';
 import { printResult, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { stringOption } from '../options.ts';
@@ -27,7 +27,10 @@ export async function runCompareCommand(parsed: ParsedArguments, io: CommandCons
   return comparison.differences.length + comparison.notCompared.length > 0 ? 1 : 0;
 }
 
-function read<Result>(target: ClusterTarget, use: (source: Requester) => Promise<Result>): Promise<Result> {
+function read<Result>(
+  target: ClusterTarget,
+  use: (source: EndpointRequestFunction) => Promise<Result>,
+): Promise<Result> {
   return withCluster(target, { readOnly: true, needsView: false }, ({ client }) =>
     use((endpoint, input) => client.request(endpoint, input)),
   );

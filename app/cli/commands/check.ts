@@ -2,7 +2,7 @@
 // racks.
 
 import { observeMsMax } from '../../../main/contract/endpoints/health.ts';
-import { checkNames, findingLevels } from '../../../main/contract/findings.ts';
+import { healthCheckNames, findingLevels } from '../../../main/contract/findings.ts';
 import {
   formatOutageTarget,
   parseOutageTarget,
@@ -15,7 +15,7 @@ import {
   computeOutageVerdict,
   summarizeCheck,
   summarizeOutage,
-  type FailOnVerdict,
+  type CheckThresholdResult,
 } from '../../../main/host/risks/check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
 import { parseDurationMs } from '../../../main/rehearsal/drills/drill-values.ts';
@@ -30,7 +30,7 @@ import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
 /** The exit code for each verdict. Code 2 is skipped because it means a usage error. */
-const exitCodes: Readonly<Record<FailOnVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
+const exitCodes: Readonly<Record<CheckThresholdResult, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
@@ -44,7 +44,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const ignored = ignoredIds(parsed);
   const observeMs = observeOption(parsed);
   const reportPath = stringOption(parsed, 'report');
-  const finish = (summary: object, text: string, html: () => string, verdict: FailOnVerdict | null): number => {
+  const finish = (summary: object, text: string, html: () => string, verdict: CheckThresholdResult | null): number => {
     printResult(io, parsed, { ...summary, verdict }, text);
     if (reportPath !== undefined) writeFile(reportPath, html());
     if (verdict === 'incomplete') io.note(incompleteNote);
@@ -110,7 +110,7 @@ function parseTarget(text: string): OutageTarget {
 function ignoredIds(parsed: ParsedArguments): readonly string[] {
   const ids = repeatedOptionValues(parsed, 'ignore');
   if (ids.length > 0 && !('fail-on' in parsed.values)) throw new UsageError('--ignore needs --fail-on');
-  const known = [...Object.keys(checkNames), ...notCheckedIds];
+  const known = [...Object.keys(healthCheckNames), ...notCheckedIds];
   const unknown = ids.find((id) => !known.includes(id.split(':')[0] ?? ''));
   if (unknown === undefined) return ids;
   throw new UsageError(

@@ -7,11 +7,11 @@ import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-direc
 import { removeIfEmpty } from '../../../main/cluster/supervisor/own-files.ts';
 import { brokersMax as brokersLimit, schemaRegistryPortOffset } from '../../../main/cluster/supervisor/topology.ts';
 import type { CloneReport } from '../../../main/contract/clone-views.ts';
-import { buildClone, type BuildOptions, type RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import { buildClone, type CloneBuildOptions, type CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
 import { convertCloneToProject } from '../../../main/host/clone/clone-project.ts';
 import { prepareClone, summarizeClone, type PreparedClone } from '../../../main/host/clone/read-source.ts';
 import {
-  canResume,
+  canResumeClone,
   discardUnfinishedClone,
   readUnfinishedClone,
   requireCloneDestination,
@@ -48,7 +48,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
     throw new ClusterError('FILE_EXISTS', `${save} already exists`, 'choose another file for --save');
   }
   return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client, target }) => {
-    const source: BuildOptions['source'] = (endpoint, input) => client.request(endpoint, input);
+    const source: CloneBuildOptions['source'] = (endpoint, input) => client.request(endpoint, input);
     io.progress(`Reading ${target.name}`);
     const read = await prepareClone(source, selection);
     const resumed = directory && resumedClone(directory, read, records);
@@ -102,10 +102,10 @@ function parseCloneOptions(parsed: ParsedArguments) {
 function resumedClone(
   directory: ClusterDirectory,
   read: PreparedClone,
-  records: RecordsRequest | null,
+  records: CloneRecordOptions | null,
 ): PreparedClone | null {
   const unfinished = readUnfinishedClone(directory);
-  if (unfinished === null || unfinished.isSecretTemporary || !canResume(directory)) return null;
+  if (unfinished === null || unfinished.isSecretTemporary || !canResumeClone(directory)) return null;
   const mismatches = [
     ...(unfinished.sourceClusterId === read.sourceClusterId ? [] : ['of another cluster']),
     ...(unfinished.topicPattern === read.topicPattern ? [] : ['with other --topics']),
@@ -134,7 +134,7 @@ function toProjectFile(path: string, prepared: PreparedClone) {
 async function buildInterruptibly(
   io: CommandConsole,
   directory: ClusterDirectory,
-  build: Pick<BuildOptions, 'source' | 'prepared' | 'records' | 'resumes'>,
+  build: Pick<CloneBuildOptions, 'source' | 'prepared' | 'records' | 'resumes'>,
   port: number | undefined,
 ): Promise<CloneReport> {
   const runtime = nodeRuntime();
@@ -156,7 +156,7 @@ async function buildInterruptibly(
     });
   } catch (error) {
     if (!directory.isUnfinishedClone || (isClusterError(error) && error.code === 'DIRECTORY_IN_USE')) throw error;
-    const isResumable = canResume(directory) && readUnfinishedClone(directory)?.isSecretTemporary === false;
+    const isResumable = canResumeClone(directory) && readUnfinishedClone(directory)?.isSecretTemporary === false;
     if (isResumable) io.note(`The clone in ${directory.path} is incomplete. Repeat the command to resume it.`);
     else {
       discardUnfinishedClone(runtime.disk, directory);

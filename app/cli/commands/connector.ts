@@ -12,10 +12,10 @@ import { confirmChange, printResult, processConsole, type CommandConsole } from 
 import { integerOption } from '../options.ts';
 import { formatConnectorDetails, formatConnectors } from '../output/connectors.ts';
 import type { ParsedArguments } from '../parse-options.ts';
-import { readTextFile, selectConnectTarget, type ConnectTarget } from '../target/connect-target.ts';
+import { readTextFile, selectConnectTarget, type KafkaConnectTarget } from '../target/connect-target.ts';
 import { UsageError } from '../usage.ts';
 
-type Context = { readonly io: CommandConsole; readonly parsed: ParsedArguments; readonly target: ConnectTarget };
+type Context = { readonly io: CommandConsole; readonly parsed: ParsedArguments; readonly target: KafkaConnectTarget };
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('connector', connectorCommand, args);

@@ -11,7 +11,7 @@ import type { DrillPlan } from '../../../main/rehearsal/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.ts';
 import { renderHtmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
 import { renderJunitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
-import { readReportPlayer } from '../../../main/rehearsal/drills/report/replay.ts';
+import { readReportReplayScript } from '../../../main/rehearsal/drills/report/replay.ts';
 import { parseRunFile, serializeRun } from '../../../main/rehearsal/drills/run-file.ts';
 import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
@@ -152,7 +152,7 @@ function summaryOf(record: DrillRunRecord) {
 
 function writeReports(record: DrillRunRecord, parsed: ParsedArguments): void {
   const files: [string, () => string][] = [
-    ['report', () => renderHtmlReport(record, readReportPlayer(nodeRuntime().disk, drillDirectory))],
+    ['report', () => renderHtmlReport(record, readReportReplayScript(nodeRuntime().disk, drillDirectory))],
     ['junit', () => renderJunitReport([record])],
     ['journal', () => serializeRun(record)],
   ];

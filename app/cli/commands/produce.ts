@@ -15,9 +15,9 @@ import { printResult, processConsole, type CommandConsole } from '../console.ts'
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { withInputRows, type InputRows } from '../records/input-rows.ts';
+import { withInputRows, type ProduceInputRows } from '../records/input-rows.ts';
 import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
-import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
+import { RecordWriter, type RecordWriteResult } from '../records/record-writer.ts';
 import { checkTimestampRetention } from '../records/retention-check.ts';
 import { TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
@@ -89,7 +89,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
 }
 
 async function writeRows(
-  { plan, chunks, sizeBytes }: InputRows,
+  { plan, chunks, sizeBytes }: ProduceInputRows,
   parsed: ParsedArguments,
   write: Write,
   writer: RecordWriter,
@@ -217,7 +217,7 @@ function recordOverrides(parsed: ParsedArguments): (record: PackedRecord) => Pac
   });
 }
 
-function summaryText(topic: string, cluster: string, subjects: readonly string[], result: WriteResult): string {
+function summaryText(topic: string, cluster: string, subjects: readonly string[], result: RecordWriteResult): string {
   const { written, failed, unconfirmed, first, stoppedBy } = result;
   const destination = written === 1 && first !== null ? `${topic}-${first.partition} at offset ${first.offset}` : topic;
   return [

@@ -25,7 +25,7 @@ import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
 import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 
-export type FoundRecords = {
+export type RecordSearchResult = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
   readonly undecoded: readonly UndecodedCountByReason[];
@@ -64,7 +64,7 @@ export async function findRecords(
   query: RecordQuery,
   previewBytes: number,
   nowMs: () => number = () => performance.now(),
-): Promise<FoundRecords> {
+): Promise<RecordSearchResult> {
   const isolation = 'read_committed';
   const { topic, count, expression, timeZone } = query;
   const from = startOf(query);
@@ -75,7 +75,7 @@ export async function findRecords(
   let positions: readonly PartitionOffset[] = begin.positions;
   const messages: MessageView[] = [];
   let scanned = 0;
-  let failed: FoundRecords['failed'];
+  let failed: RecordSearchResult['failed'];
   let undecoded: readonly UndecodedCountByReason[] = [];
   const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`);
   let readWarnings = noReadWarnings;

@@ -12,7 +12,7 @@ import {
   outageTableRows,
   formatPassedChecks,
 } from '../../../main/host/risks/summary-words.ts';
-import { countFindings, describePrediction } from '../../../main/rehearsal/timeline/check-words.ts';
+import { formatFindingCounts, describePrediction } from '../../../main/rehearsal/timeline/check-words.ts';
 import { formatCount } from '../../../main/rehearsal/timeline/format.ts';
 import { formatTable } from './table.ts';
 
@@ -35,7 +35,7 @@ export function formatCheck(cluster: string, summary: CheckSummary): string {
     ...(hasCommands
       ? ['For the commands, set BOOTSTRAP to the cluster’s address. A login needs --command-config.']
       : []),
-    `Result: ${countFindings(findings)}. ${formatPassedChecks(summary)}.`,
+    `Result: ${formatFindingCounts(findings)}. ${formatPassedChecks(summary)}.`,
   ].join('\n\n');
 }
 

@@ -2,7 +2,7 @@
 
 import { cloneNoteHeadings, describeCloneContents, describeCloneNote } from '../../../main/contract/clone-text.ts';
 import type { CloneNote, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
-import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import type { CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
 import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { quotePath } from './quote-path.ts';
 
@@ -13,7 +13,7 @@ export function cloneNoteLines(notes: readonly CloneNote[]): string[] {
   });
 }
 
-export function clonePreviewLines(summary: CloneSummary, records: RecordsRequest | null): string[] {
+export function clonePreviewLines(summary: CloneSummary, records: CloneRecordOptions | null): string[] {
   return [
     `  contents  ${describeCloneContents(summary)}`,
     ...(summary.isReduced ? ['  reduced   the source is too large: see --max-brokers and --max-replicas'] : []),
@@ -22,7 +22,11 @@ export function clonePreviewLines(summary: CloneSummary, records: RecordsRequest
   ];
 }
 
-function recordLines({ slice: { count, sinceMs, expression }, masking, isSecretTemporary }: RecordsRequest): string[] {
+function recordLines({
+  slice: { count, sinceMs, expression },
+  masking,
+  isSecretTemporary,
+}: CloneRecordOptions): string[] {
   const slice = [
     count === null ? 'all' : `the newest ${formatCount(count)} of each topic`,
     ...(sinceMs === null ? [] : [`since ${new Date(sinceMs).toISOString()}`]),

@@ -3,7 +3,7 @@
 import { generateMaskSecret } from '../../../main/cluster/copy/mask-secret.ts';
 import { compileFilter, FilterError } from '../../../main/cluster/messages/filter-expression.ts';
 import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
-import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import type { CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
 import { maskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
 import { readEnvironmentVariable, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
@@ -18,7 +18,7 @@ const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'r
  * Parses the options that select and mask the records to clone. Returns null if no records are requested. Throws
  * UsageError if the options are invalid.
  */
-export function parseRecordOptions(parsed: ParsedArguments): RecordsRequest | null {
+export function parseRecordOptions(parsed: ParsedArguments): CloneRecordOptions | null {
   if (!selecting.some((name) => name in parsed.values)) {
     const stray = needingRecords.find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs records: add --records N, --since or --filter`);

@@ -18,13 +18,13 @@ import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
 import type { CommandConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 
-export type InputRows = {
+export type ProduceInputRows = {
   readonly plan: FileAnalysis;
   readonly chunks: AsyncIterable<RowBatch>;
   /** The size of the input file, or null if the input is a stream. */
   readonly sizeBytes: number | null;
 };
-type UseRows = (input: InputRows) => Promise<void>;
+type UseRows = (input: ProduceInputRows) => Promise<void>;
 
 const sampleBytes = 64 * 1024;
 /**

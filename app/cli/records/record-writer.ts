@@ -6,7 +6,7 @@ import { unknownOutcomeCodes, type PartitionOffset } from '../../../main/contrac
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { RecordPacker, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
 
-export type WriteResult = {
+export type RecordWriteResult = {
   written: number;
   /** The number of records that were invalid or could not be written. */
   failed: number;
@@ -28,7 +28,14 @@ const requestBytesMax = 4 * 1024 * 1024;
 const problemsMax = 20;
 
 export class RecordWriter {
-  readonly result: WriteResult = { written: 0, failed: 0, unconfirmed: 0, first: null, problems: [], stoppedBy: null };
+  readonly result: RecordWriteResult = {
+    written: 0,
+    failed: 0,
+    unconfirmed: 0,
+    first: null,
+    problems: [],
+    stoppedBy: null,
+  };
   readonly #client: Bridge;
   readonly #topic: string;
   readonly #report: (text: string) => void;

@@ -21,7 +21,7 @@ import { readEnvironmentVariable } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import { plaintextConnection } from './login-options.ts';
 
-export type ConfiguredConnection = SavedConnection & {
+export type ConfigFileConnection = SavedConnection & {
   readonly warnings: readonly string[];
   /** Names of the file's settings that have no effect. */
   readonly unusedSettings: readonly string[];
@@ -31,7 +31,7 @@ type Certificates = Pick<ConfiguredCertificates, 'authority' | 'certificate' | '
 const noCertificates: Certificates = { authority: null, certificate: null, privateKey: null };
 
 /** Reads a connection from a file. `bootstrap` overrides the file's address. Throws UsageError or ClusterError. */
-export function readConfigFile(file: string, bootstrap: string | undefined, profile?: string): ConfiguredConnection {
+export function readConfigFile(file: string, bootstrap: string | undefined, profile?: string): ConfigFileConnection {
   const config = parseConfigFile(file, profile);
   const address = bootstrap ?? config?.bootstrap ?? null;
   if (address === null) {

@@ -6,7 +6,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { toHttpTlsSettings, readConnectAccess } from '../../../main/connect/connect-file.ts';
 import { createConnectHandlers } from '../../../main/connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../../../main/connect/open-connect.ts';
-import type { ConnectAccess } from '../../../main/contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets } from '../../../main/contract/connect-views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
@@ -17,7 +17,7 @@ import { UsageError } from '../usage.ts';
 import { parseLoginOptions } from './login-options.ts';
 import { selectTarget } from './select-target.ts';
 
-export type ConnectTarget = {
+export type KafkaConnectTarget = {
   /** The cluster's name or the workers' addresses, for previews and results. */
   readonly name: string;
   readonly isReadOnly: boolean;
@@ -28,7 +28,7 @@ export type ConnectTarget = {
 const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
 
 /** Returns the Kafka Connect workers that the command line selects. Throws UsageError or ClusterError. */
-export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
+export function selectConnectTarget(parsed: ParsedArguments): KafkaConnectTarget {
   const { clock, disk } = nodeRuntime();
   const address = stringOption(parsed, 'connect');
   if (address !== undefined) {
@@ -56,7 +56,7 @@ export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
   };
 }
 
-function accessFromOptions(parsed: ParsedArguments, address: string): ConnectAccess {
+function accessFromOptions(parsed: ParsedArguments, address: string): ConnectSettingsWithSecrets {
   const inUrl = splitUrlCredentials(address);
   const { settings, secrets } = parseLoginOptions(parsed, '', 'key');
   const user = settings.user || inUrl.user;

@@ -112,7 +112,7 @@ function targetOf(saved: SavedCluster, selector: string): ClusterTarget {
   return { kind: 'external', name, selector, isProduction, dataDir: path, connection };
 }
 
-export type TargetConnection = SavedConnection & {
+export type ClusterConnectionSettings = SavedConnection & {
   /** Set for a local cluster whose plaintext port is closed to other programs. */
   readonly privateSockets?: PrivateSockets;
 };
@@ -121,7 +121,7 @@ export type TargetConnection = SavedConnection & {
  * Returns the client connection settings for the target. Throws ClusterError if the target is a local cluster that is
  * not running.
  */
-export async function resolveTargetConnection(target: ClusterTarget): Promise<TargetConnection> {
+export async function resolveTargetConnection(target: ClusterTarget): Promise<ClusterConnectionSettings> {
   const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
   if (target.registryUrl === undefined) return connection;
   // --registry replaces the saved registry. Do not send the saved registry's secrets to the new address, but keep its
@@ -135,7 +135,7 @@ export async function resolveTargetConnection(target: ClusterTarget): Promise<Ta
   };
 }
 
-async function localConnection(dataDir: string): Promise<TargetConnection> {
+async function localConnection(dataDir: string): Promise<ClusterConnectionSettings> {
   const { brokers, schemaRegistryUrl: url } = await fetchRunningClusterView(dataDir);
   // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
   const { settings, secrets } = plaintextConnection(brokers.map(({ host, port }) => `${host}:${port}`).join(','));

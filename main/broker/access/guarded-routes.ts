@@ -8,7 +8,7 @@ import type { Route } from '../../wire/net/route.ts';
 import type { AccessControl } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
-import type { HandlerResult, GuardContext, AuthorizationGuard, GuardEntry } from './guards/guard.ts';
+import type { HandlerResult, GuardContext, AuthorizationGuard, ApiGuardEntry } from './guards/guard.ts';
 import { sharedDescribeGuards, metadataGuards } from './guards/metadata.ts';
 import { offsetGuards } from './guards/offsets.ts';
 import { recordGuards } from './guards/records.ts';
@@ -20,7 +20,7 @@ import { transactionGuards } from './guards/transactions.ts';
 
 type GuardTable = ReadonlyMap<number, AuthorizationGuard<unknown, unknown>>;
 
-function table(...entries: readonly (readonly GuardEntry[])[]): GuardTable {
+function table(...entries: readonly (readonly ApiGuardEntry[])[]): GuardTable {
   return new Map(entries.flat().map(({ api, guard }) => [api.key, guard]));
 }
 

@@ -13,7 +13,7 @@ import type { DeleteAclsRequest } from '../../wire/protocol/messages/delete-acls
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createAcls, deleteAcls } from './acl-control.ts';
 import { controllerView } from './decision.test-kit.ts';
-import type { ControllerView, ControllerResult } from './decision.ts';
+import type { ControllerDecisionContext, ControllerResult } from './decision.ts';
 
 type Creation = CreateAclsRequest['creations'][number];
 type Filter = DeleteAclsRequest['filters'][number];
@@ -39,7 +39,7 @@ class Controller {
     return this.#run((view) => deleteAcls(view, { filters: full })).filterResults;
   }
 
-  #run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {
+  #run<Response>(decide: (view: ControllerDecisionContext) => ControllerResult<Response>): Response {
     const settings = new BrokerSettings(this.#settings);
     const { records, response } = decide(controllerView({ image: this.image, settings, random: this.#random }));
     this.image = new MetadataDelta(this.image).replayAll(records).apply(provenance);

@@ -24,7 +24,7 @@ import {
   noError,
   recordsPerRequestMax,
   checkRecordLimit,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
   type RequestItemError,
 } from './decision.ts';
@@ -33,7 +33,10 @@ type Creation = CreateAclsRequest['creations'][number];
 type Filter = DeleteAclsRequest['filters'][number];
 type FilterResult = DeleteAclsResponse['filterResults'][number];
 
-export function createAcls(view: ControllerView, request: CreateAclsRequest): ControllerResult<CreateAclsResponse> {
+export function createAcls(
+  view: ControllerDecisionContext,
+  request: CreateAclsRequest,
+): ControllerResult<CreateAclsResponse> {
   const refusal = securityDisabled(view);
   if (refusal !== null) {
     return { records: [], response: { throttleTimeMs: 0, results: request.creations.map(() => refusal) } };
@@ -56,7 +59,10 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): Co
   return { records, response: { throttleTimeMs: 0, results: responses } };
 }
 
-export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): ControllerResult<DeleteAclsResponse> {
+export function deleteAcls(
+  view: ControllerDecisionContext,
+  request: DeleteAclsRequest,
+): ControllerResult<DeleteAclsResponse> {
   const refusal = securityDisabled(view);
   if (refusal !== null) {
     const filterResults = request.filters.map((): FilterResult => ({ ...refusal, matchingAcls: [] }));
@@ -87,12 +93,12 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): Co
   return { records, response: { throttleTimeMs: 0, filterResults } };
 }
 
-function securityDisabled({ settings }: ControllerView): RequestItemError | null {
+function securityDisabled({ settings }: ControllerDecisionContext): RequestItemError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };
 }
 
-function newAclId(view: ControllerView): string {
+function newAclId(view: ControllerDecisionContext): string {
   for (;;) {
     const id = randomUuid(view.random);
     if (!view.image.acls.has(id)) return id;

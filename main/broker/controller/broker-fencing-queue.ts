@@ -9,7 +9,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { fenceBroker } from './cluster-control.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 import { generateLeaderAndIsrUpdates, type TopicPartitionEntry } from './leadership-control.ts';
 
 const partitionsPerRun = 1000;
@@ -28,7 +28,7 @@ export type BrokerFencingQueueOptions = {
    * promise resolves when the records are committed, and also on failure.
    */
   readonly decide: (
-    decision: (view: ControllerView) => readonly MetadataRecord[],
+    decision: (view: ControllerDecisionContext) => readonly MetadataRecord[],
     onWritten?: () => void,
   ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
@@ -72,7 +72,7 @@ export class BrokerFencingQueue {
       );
       if (isLastOfLed) return void committed.then(() => clock.soon(() => this.#step()));
     } else {
-      const fence = (view: ControllerView): readonly MetadataRecord[] => {
+      const fence = (view: ControllerDecisionContext): readonly MetadataRecord[] => {
         const broker = view.image.cluster.brokers.get(brokerId);
         return broker === undefined || broker.isFenced ? [] : fenceBroker(view, broker);
       };
@@ -102,7 +102,10 @@ function partitionsOfBroker(image: MetadataImage, brokerId: number): BrokerParti
 }
 
 /** Looks up the current state of the given partitions, skipping any that have been deleted. */
-function* lookUpPartitions(view: ControllerView, partitions: readonly PartitionRef[]): Generator<TopicPartitionEntry> {
+function* lookUpPartitions(
+  view: ControllerDecisionContext,
+  partitions: readonly PartitionRef[],
+): Generator<TopicPartitionEntry> {
   for (const { topicId, index } of partitions) {
     const topic = view.image.topics.byId.get(topicId);
     const partition = topic?.partitions.get(index);

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterClientQuotasRequest } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { alterClientQuotas } from './client-quota-control.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 
-const view = { image: { clientQuotas: new Map() } } as unknown as ControllerView;
+const view = { image: { clientQuotas: new Map() } } as unknown as ControllerDecisionContext;
 const alice = [{ entityType: 'user', entityName: 'alice' }];
 
 type Op = { readonly key: string; readonly value: number; readonly remove: boolean };

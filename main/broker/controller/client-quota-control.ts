@@ -10,7 +10,7 @@ import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts'
 import {
   invalidRequest,
   captureItemError,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
   checkRecordLimit,
 } from './decision.ts';
@@ -35,7 +35,7 @@ const intMax = 2_147_483_647;
 const longMax = 2 ** 63;
 
 export function alterClientQuotas(
-  { image }: ControllerView,
+  { image }: ControllerDecisionContext,
   request: AlterClientQuotasRequest,
 ): ControllerResult<AlterClientQuotasResponse> {
   const records: MetadataRecord[] = [];

@@ -23,7 +23,7 @@ import { brokerToRecord, type BrokerRegistration, type SupportedFeature } from '
 import { metadataVersionName } from '../metadata/features.ts';
 import { metadataVersionFeature } from '../metadata/settings-image.ts';
 import { replicaDirectoryId, isDirectoryOnline, type PartitionRegistration } from '../metadata/topics-image.ts';
-import { ApiError, type ControllerView, type ControllerResult } from './decision.ts';
+import { ApiError, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
 import {
   allPartitions,
   basePartitionChangeOptions,
@@ -73,7 +73,11 @@ function registrationChange(broker: BrokerRegistration, change: RegistrationChan
  * Returns the registration of the broker that sent a request. Throws STALE_BROKER_EPOCH if the broker is not registered
  * under this epoch.
  */
-export function checkBrokerEpoch(view: ControllerView, brokerId: number, brokerEpoch: number): BrokerRegistration {
+export function checkBrokerEpoch(
+  view: ControllerDecisionContext,
+  brokerId: number,
+  brokerEpoch: number,
+): BrokerRegistration {
   const broker = view.image.cluster.brokers.get(brokerId);
   if (broker === undefined) {
     throw new ApiError(ErrorCode.STALE_BROKER_EPOCH, `No broker registration found for broker id ${brokerId}`);
@@ -88,7 +92,7 @@ export function checkBrokerEpoch(view: ControllerView, brokerId: number, brokerE
 }
 
 export function registerBroker(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: BrokerRegistrationRequest,
 ): ControllerResult<BrokerRegistrationResponse> {
   if (request.clusterId !== view.clusterId) {
@@ -131,7 +135,7 @@ export function registerBroker(
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, brokerEpoch: epoch } };
 }
 
-function checkDirectories(view: ControllerView, request: BrokerRegistrationRequest): void {
+function checkDirectories(view: ControllerDecisionContext, request: BrokerRegistrationRequest): void {
   const refuse = (message: string): never => {
     throw new ApiError(ErrorCode.INVALID_REGISTRATION, message);
   };
@@ -145,7 +149,7 @@ function checkDirectories(view: ControllerView, request: BrokerRegistrationReque
   }
 }
 
-function checkFeatures(view: ControllerView, brokerId: number, features: readonly SupportedFeature[]): void {
+function checkFeatures(view: ControllerDecisionContext, brokerId: number, features: readonly SupportedFeature[]): void {
   const { metadataVersion, finalized } = view.image.features;
   const levels = new Map([
     ...finalized,
@@ -168,7 +172,7 @@ function checkFeatures(view: ControllerView, brokerId: number, features: readonl
 }
 
 export function registerController(
-  _view: ControllerView,
+  _view: ControllerDecisionContext,
   request: ControllerRegistrationRequest,
 ): ControllerResult<ControllerRegistrationResponse> {
   const record: MetadataRecord = {
@@ -185,7 +189,10 @@ export function registerController(
   return { records: [record], response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: null } };
 }
 
-export function unregisterBroker(view: ControllerView, brokerId: number): ControllerResult<UnregisterBrokerResponse> {
+export function unregisterBroker(
+  view: ControllerDecisionContext,
+  brokerId: number,
+): ControllerResult<UnregisterBrokerResponse> {
   const broker = view.image.cluster.brokers.get(brokerId);
   if (broker === undefined) {
     throw new ApiError(ErrorCode.BROKER_ID_NOT_REGISTERED, `Broker ID ${brokerId} is not currently registered`);
@@ -199,7 +206,7 @@ export function unregisterBroker(view: ControllerView, brokerId: number): Contro
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: null } };
 }
 
-export function fenceBroker(view: ControllerView, broker: BrokerRegistration): MetadataRecord[] {
+export function fenceBroker(view: ControllerDecisionContext, broker: BrokerRegistration): MetadataRecord[] {
   return [...generateLeaderAndIsrUpdates(view, { removed: broker.id }), registrationChange(broker, { fenced: fence })];
 }
 
@@ -214,14 +221,18 @@ function currentBrokerState(broker: BrokerRegistration): BrokerState {
   return broker.inControlledShutdown ? 'controlledShutdown' : 'unfenced';
 }
 
-function hasLeaderships(view: ControllerView, brokerId: number): boolean {
+function hasLeaderships(view: ControllerDecisionContext, brokerId: number): boolean {
   for (const [, , partition] of allPartitions(view)) {
     if (partition.leader === brokerId) return true;
   }
   return false;
 }
 
-function nextState(view: ControllerView, broker: BrokerRegistration, request: BrokerHeartbeatRequest): BrokerState {
+function nextState(
+  view: ControllerDecisionContext,
+  broker: BrokerRegistration,
+  request: BrokerHeartbeatRequest,
+): BrokerState {
   const present = currentBrokerState(broker);
   switch (present) {
     case 'fenced':
@@ -247,7 +258,10 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
 
 export type BrokerHeartbeatResult = ControllerResult<BrokerHeartbeatResponse> & { readonly next: BrokerState };
 
-export function processBrokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): BrokerHeartbeatResult {
+export function processBrokerHeartbeat(
+  view: ControllerDecisionContext,
+  request: BrokerHeartbeatRequest,
+): BrokerHeartbeatResult {
   const broker = checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const next = nextState(view, broker, request);
   const records = next === currentBrokerState(broker) ? [] : stateChange(view, broker, next);
@@ -263,7 +277,7 @@ export function processBrokerHeartbeat(view: ControllerView, request: BrokerHear
   return { records, response, next };
 }
 
-function stateChange(view: ControllerView, broker: BrokerRegistration, next: BrokerState): MetadataRecord[] {
+function stateChange(view: ControllerDecisionContext, broker: BrokerRegistration, next: BrokerState): MetadataRecord[] {
   switch (next) {
     case 'fenced':
     case 'shutdownNow':
@@ -286,7 +300,7 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
  * treated as failed. Cordoning a directory only updates the broker's registration.
  */
 function directoryChanges(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   broker: BrokerRegistration,
   request: BrokerHeartbeatRequest,
 ): MetadataRecord[] {
@@ -315,7 +329,7 @@ function directoryChanges(
 }
 
 export function assignReplicasToDirs(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: AssignReplicasToDirsRequest,
 ): ControllerResult<AssignReplicasToDirsResponse> {
   checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);

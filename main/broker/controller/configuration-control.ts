@@ -39,7 +39,7 @@ import {
   captureItemError,
   checkRecordLimit,
   invalidRequest,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
   type RequestItemError,
 } from './decision.ts';
@@ -66,7 +66,7 @@ type Changes = ReadonlyMap<string, string | null>;
 
 /** Returns the config records for a resource that the same request creates, so the resource need not exist yet. */
 export function configRecordsForNewResource(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   resource: ConfigResource,
   configs: ReadonlyMap<string, string>,
 ): MetadataRecord[] {
@@ -74,7 +74,7 @@ export function configRecordsForNewResource(
 }
 
 function changeRecords(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   resource: ConfigResource,
   changes: Changes,
   isNew: boolean,
@@ -109,7 +109,7 @@ function changeRecords(
  * empty. Unlike in Kafka, a partition with an empty ISR keeps its ELR, because it would otherwise have no safe leader
  * candidate.
  */
-function clearElrRecords({ image }: ControllerView, topicName: string): MetadataRecord[] {
+function clearElrRecords({ image }: ControllerDecisionContext, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
   for (const topic of image.topics.byName.values()) {
     if (topicName !== '' && topic.name !== topicName) continue;
@@ -122,7 +122,7 @@ function clearElrRecords({ image }: ControllerView, topicName: string): Metadata
 }
 
 function validate(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   resource: ConfigResource,
   after: ReadonlyMap<string, string>,
   changes: Changes,
@@ -160,7 +160,7 @@ function validateTable(type: number, values: ReadonlyMap<string, string>, unknow
   }
 }
 
-function validateTopic(view: ControllerView, topic: string, values: ReadonlyMap<string, string>): void {
+function validateTopic(view: ControllerDecisionContext, topic: string, values: ReadonlyMap<string, string>): void {
   if (topic === '') throw invalidRequest('Default topic resources are not allowed.');
   const nameError = findTopicNameError(topic);
   if (nameError !== null) throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, nameError);
@@ -190,7 +190,7 @@ const heartbeatInterval = 'heartbeat.interval.ms';
  * Checks group configs against the broker's bounds, such as `group.consumer.min.session.timeout.ms`, and checks that
  * each session timeout exceeds its heartbeat interval.
  */
-function validateGroup(view: ControllerView, values: ReadonlyMap<string, string>): void {
+function validateGroup(view: ControllerDecisionContext, values: ReadonlyMap<string, string>): void {
   for (const [name, value] of values) {
     const [, family, rest] = /^(consumer|share|streams)\.(.+)$/.exec(name) ?? [];
     if (family === undefined || rest === undefined) continue;
@@ -265,7 +265,7 @@ function isClientPattern(pattern: string): boolean {
 }
 
 function validateBroker(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   resource: ConfigResource,
   after: ReadonlyMap<string, string>,
   changes: Changes,
@@ -354,7 +354,7 @@ function checkMinInSync(resource: ConfigResource, value: string | null): void {
   if (value === null) throw invalidConfig(`Cluster-level ${minInSync} cannot be removed while ELR is enabled.`);
 }
 
-function checkExistence(view: ControllerView, resource: ConfigResource): void {
+function checkExistence(view: ControllerDecisionContext, resource: ConfigResource): void {
   if (resource.type === ConfigResourceType.TOPIC && !view.image.topics.byName.has(resource.name)) {
     throw new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `The topic '${resource.name}' does not exist.`);
   }
@@ -400,7 +400,7 @@ function changeResources<Resource extends ChangedResource>(
 }
 
 export function incrementalAlterConfigs(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: IncrementalAlterConfigsRequest,
 ): ControllerResult<IncrementalAlterConfigsResponse> {
   const { records, responses } = changeResources(request.resources, ({ resourceType, resourceName, configs }) => {
@@ -430,7 +430,7 @@ function refuseMalformed({ resourceType, configs }: ChangedResource): void {
 }
 
 function applyOperation(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   resource: ConfigResource,
   name: string,
   operation: number,
@@ -464,7 +464,11 @@ function applyOperation(
  * Returns the config value that an APPEND or SUBTRACT operation modifies: the resource's own value if set, otherwise
  * the inherited or default value.
  */
-function currentConfigValue(view: ControllerView, resource: ConfigResource, definition: ConfigDefinition): string {
+function currentConfigValue(
+  view: ControllerDecisionContext,
+  resource: ConfigResource,
+  definition: ConfigDefinition,
+): string {
   const set = configValues(view.image.configs, resource.type, resource.name).get(definition.name);
   if (set !== undefined) return set;
   if (!topicConfigs.has(definition.name)) return definition.default ?? '';
@@ -475,7 +479,7 @@ function currentConfigValue(view: ControllerView, resource: ConfigResource, defi
  * Handles the legacy AlterConfigs API. For each resource in the request, it removes the configs that the request omits.
  */
 export function alterConfigs(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: AlterConfigsRequest,
 ): ControllerResult<AlterConfigsResponse> {
   const { records, responses } = changeResources(request.resources, ({ resourceType, resourceName, configs }) => {
@@ -493,7 +497,7 @@ export function alterConfigs(
  * Returns the record that copies this node's static min.insync.replicas to the cluster level, where eligible leader
  * replicas (ELR) require it. Returns no record if a cluster-level value is already set.
  */
-export function generateClusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
+export function generateClusterMinIsrRecords(view: ControllerDecisionContext): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };
   if (configValues(view.image.configs, resource.type, resource.name).has(minInSync)) return [];
   const value = view.settings.text(minInSync);

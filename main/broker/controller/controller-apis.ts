@@ -33,7 +33,7 @@ import { createAcls, deleteAcls } from './acl-control.ts';
 import { alterClientQuotas } from './client-quota-control.ts';
 import { assignReplicasToDirs, registerController, unregisterBroker } from './cluster-control.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
-import type { ControllerView, ControllerResult, RequestItemError } from './decision.ts';
+import type { ControllerDecisionContext, ControllerResult, RequestItemError } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
 import { alterPartition } from './isr-control.ts';
 import { electLeaders } from './leadership-control.ts';
@@ -43,7 +43,7 @@ import { alterPartitionReassignments, listPartitionReassignments } from './reass
 import {
   createDelegationToken,
   expireDelegationToken,
-  emptyTokenResponse,
+  emptyCreateTokenResponse,
   noTokenTimestamp,
   renewDelegationToken,
 } from './delegation-token-control.ts';
@@ -51,7 +51,7 @@ import { alterUserScramCredentials } from './scram-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
 
 /** The sender of a request. For a forwarded request this is the original client, not the forwarding broker. */
-export type ControllerClient = Requester & QuotaClient;
+export type ControllerRequestSender = Requester & QuotaClient;
 
 export type ControllerApi<Request = unknown, Response = unknown> = {
   readonly api: Api<Request, Response>;
@@ -62,7 +62,7 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     controller: QuorumController,
     request: Request,
     apiVersion: number,
-    client: ControllerClient,
+    client: ControllerRequestSender,
   ): Promise<Response>;
   /** Builds the error response for a request that failed as a whole. */
   failed(request: Request, error: RequestItemError, apiVersion: number): Writable<Response>;
@@ -71,7 +71,7 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
 function decisionApi<Q, P>(
   api: Api<Q, P>,
   isForwarded: boolean,
-  decide: (view: ControllerView, request: Q, apiVersion: number) => ControllerResult<P>,
+  decide: (view: ControllerDecisionContext, request: Q, apiVersion: number) => ControllerResult<P>,
   failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
   return defineApi({
@@ -90,7 +90,7 @@ function decisionApi<Q, P>(
 function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
   api: Api<Q, P>,
   strictFrom: number,
-  decide: (view: ControllerView, request: Q, apiVersion: number) => ControllerResult<P>,
+  decide: (view: ControllerDecisionContext, request: Q, apiVersion: number) => ControllerResult<P>,
   failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
   return defineApi({
@@ -171,7 +171,7 @@ const forAccess: readonly ControllerApi[] = [
 /** Defines an API whose decision depends on the requester, as the delegation token APIs do. */
 function requesterApi<Q, P>(
   api: Api<Q, P>,
-  decide: (view: ControllerView, request: Q, client: Requester, apiVersion: number) => ControllerResult<P>,
+  decide: (view: ControllerDecisionContext, request: Q, client: Requester, apiVersion: number) => ControllerResult<P>,
   failed: (request: Q, error: RequestItemError) => Writable<P>,
 ): ControllerApi {
   return defineApi({
@@ -185,7 +185,7 @@ function requesterApi<Q, P>(
 
 const forTokens: readonly ControllerApi[] = [
   requesterApi(createDelegationTokenApi, createDelegationToken, (_request, { errorCode }) => ({
-    ...emptyTokenResponse,
+    ...emptyCreateTokenResponse,
     errorCode,
   })),
   requesterApi(renewDelegationTokenApi, renewDelegationToken, (_request, { errorCode }) => ({

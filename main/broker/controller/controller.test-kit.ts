@@ -20,11 +20,11 @@ import { QuorumController } from './quorum-controller.ts';
 
 const clusterId = 'simulated-cluster-id-1';
 
-export type RecordedEvent = { readonly entry: JournalEntry; readonly cause: string | null; readonly id: string };
+export type RecordedJournalEvent = { readonly entry: JournalEntry; readonly cause: string | null; readonly id: string };
 
 export class ControllerHarness {
   readonly world: SimulatedWorld;
-  readonly events: RecordedEvent[] = [];
+  readonly events: RecordedJournalEvent[] = [];
   readonly loader = new MetadataLoader();
   readonly controller: QuorumController;
   readonly raft: RaftNode<MetadataRecord>;

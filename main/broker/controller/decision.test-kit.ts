@@ -1,11 +1,11 @@
 // Test kit: builds the input of the controller's decision functions.
 
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 
 export function controllerView(
-  fields: Pick<ControllerView, 'image' | 'settings' | 'random'> & Partial<ControllerView>,
-): ControllerView {
+  fields: Pick<ControllerDecisionContext, 'image' | 'settings' | 'random'> & Partial<ControllerDecisionContext>,
+): ControllerDecisionContext {
   return {
     clusterId: 'cluster',
     heartbeats: new BrokerHeartbeats(9000),

@@ -37,7 +37,7 @@ export function notControllerError(activeControllerId: number | null): ApiError 
   return new ApiError(ErrorCode.NOT_CONTROLLER, where);
 }
 
-export type ControllerView = {
+export type ControllerDecisionContext = {
   /** The latest metadata image, including records that are appended but not yet committed. */
   readonly image: MetadataImage;
   readonly settings: BrokerSettings;

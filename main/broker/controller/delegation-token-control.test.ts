@@ -12,7 +12,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { controllerView } from './decision.test-kit.ts';
-import type { ControllerView, ControllerResult } from './decision.ts';
+import type { ControllerDecisionContext, ControllerResult } from './decision.ts';
 import {
   createDelegationToken,
   expireDelegationToken,
@@ -44,7 +44,7 @@ class Controller {
     this.image = new MetadataDelta(emptyMetadataImage).replayAll(records).apply(provenance);
   }
 
-  get #view(): ControllerView {
+  get #view(): ControllerDecisionContext {
     return controllerView({ image: this.image, settings: this.#settings, random: this.#random, wallMs: this.wallMs });
   }
 

@@ -25,7 +25,7 @@ import type {
   RenewDelegationTokenResponse,
 } from '../../wire/protocol/messages/renew-delegation-token.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
-import { recordsPerPeriodicTaskMax, type ControllerView, type ControllerResult } from './decision.ts';
+import { recordsPerPeriodicTaskMax, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
 
 /** metadata.version 3.6-IV2, the first that supports delegation token records. */
 const metadataVersionMin = 14;
@@ -35,7 +35,7 @@ const requesterVersionMin = 3;
 export const noTokenTimestamp = -1;
 
 /** The response fields for a request that created no token. */
-export const emptyTokenResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
+export const emptyCreateTokenResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
   principalType: '',
   principalName: '',
   tokenRequesterPrincipalType: '',
@@ -49,7 +49,7 @@ export const emptyTokenResponse: Omit<CreateDelegationTokenResponse, 'errorCode'
 };
 
 export function createDelegationToken(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: CreateDelegationTokenRequest,
   client: Requester,
   apiVersion: number,
@@ -57,7 +57,7 @@ export function createDelegationToken(
   const { settings, wallMs, random } = view;
   const owner = requestedTokenOwner(request, client);
   const named = {
-    ...emptyTokenResponse,
+    ...emptyCreateTokenResponse,
     principalType: principalType(owner),
     principalName: principalName(owner),
     ...(apiVersion >= requesterVersionMin
@@ -105,7 +105,7 @@ export function requestedTokenOwner(request: CreateDelegationTokenRequest, { pri
 }
 
 export function renewDelegationToken(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   { hmac, renewPeriodMs }: RenewDelegationTokenRequest,
   client: Requester,
 ): ControllerResult<RenewDelegationTokenResponse> {
@@ -119,7 +119,7 @@ export function renewDelegationToken(
 }
 
 export function expireDelegationToken(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   { hmac, expiryTimePeriodMs }: ExpireDelegationTokenRequest,
   client: Requester,
 ): ControllerResult<ExpireDelegationTokenResponse> {
@@ -136,7 +136,7 @@ export function expireDelegationToken(
 }
 
 /** Returns removal records for expired tokens, at most `recordsPerPeriodicTaskMax` per call. */
-export function removeExpiredTokens({ image, wallMs }: ControllerView): MetadataRecord[] {
+export function removeExpiredTokens({ image, wallMs }: ControllerDecisionContext): MetadataRecord[] {
   const expired = [...image.delegationTokens.values()].filter((token) => isExpired(token, wallMs));
   return expired.slice(0, recordsPerPeriodicTaskMax).map(removal);
 }
@@ -145,7 +145,11 @@ export function removeExpiredTokens({ image, wallMs }: ControllerView): Metadata
  * Finds the token to renew or expire by its HMAC. Returns an error code instead if the request cannot proceed, for
  * example because tokens are disabled or no token matches.
  */
-function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): DelegationTokenRecord | number {
+function tokenToChange(
+  view: ControllerDecisionContext,
+  hmac: Buffer,
+  client: Requester,
+): DelegationTokenRecord | number {
   if (!mayUseTokenApis(client)) return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   const access = tokenAccess(view);
   if (typeof access === 'number') return access;
@@ -154,7 +158,7 @@ function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): D
   return found ?? ErrorCode.DELEGATION_TOKEN_NOT_FOUND;
 }
 
-function tokenAccess({ settings, image }: ControllerView): { readonly secret: string } | number {
+function tokenAccess({ settings, image }: ControllerDecisionContext): { readonly secret: string } | number {
   const secret = readDelegationTokenSecret(settings);
   if (secret === null) return ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED;
   return (image.features.metadataVersion ?? 0) < metadataVersionMin ? ErrorCode.UNSUPPORTED_VERSION : { secret };

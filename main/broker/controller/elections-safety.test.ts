@@ -16,7 +16,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import type { Random } from '../../runtime/runtime.ts';
 import { controllerView } from './decision.test-kit.ts';
 import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 import { alterPartition } from './isr-control.ts';
 import { incrementalAlterConfigs } from './configuration-control.ts';
 import { electLeaders } from './leadership-control.ts';
@@ -50,7 +50,7 @@ class History {
     }
   }
 
-  get #view(): ControllerView {
+  get #view(): ControllerDecisionContext {
     const settings = new BrokerSettings({ 'node.id': '1', 'min.insync.replicas': '2' });
     const nextOffset = this.#offset;
     return controllerView({ image: this.image, settings, clusterId: 'c', random: this.#random, nextOffset });

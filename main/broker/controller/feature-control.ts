@@ -8,7 +8,7 @@ import { supportedFeatures } from '../metadata/features.ts';
 import { elrFeature, featureLevel, featureRecord, metadataVersionFeature } from '../metadata/settings-image.ts';
 import { parseQuorumVoters } from '../raft/voter-set.ts';
 import { generateClusterMinIsrRecords } from './configuration-control.ts';
-import { ApiError, captureItemError, type ControllerView, type ControllerResult } from './decision.ts';
+import { ApiError, captureItemError, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
 
 type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
 
@@ -16,7 +16,7 @@ const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as co
 const kraftVersionFeature = 'kraft.version';
 
 export function updateFeatures(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: UpdateFeaturesRequest,
   apiVersion: number,
 ): ControllerResult<UpdateFeaturesResponse> {
@@ -51,7 +51,7 @@ export function updateFeatures(
   return { records: isDone ? records : [], response, kraftVersion: isDone ? kraftVersion : null };
 }
 
-function updateFeature(view: ControllerView, update: FeatureUpdate, upgradeType: number): MetadataRecord[] {
+function updateFeature(view: ControllerDecisionContext, update: FeatureUpdate, upgradeType: number): MetadataRecord[] {
   const { feature, maxVersionLevel: level } = update;
   const refuse = (why: string): never => {
     throw new ApiError(
@@ -94,7 +94,12 @@ function updateFeature(view: ControllerView, update: FeatureUpdate, upgradeType:
   return records;
 }
 
-function checkSupported(view: ControllerView, feature: string, level: number, refuse: (why: string) => never): void {
+function checkSupported(
+  view: ControllerDecisionContext,
+  feature: string,
+  level: number,
+  refuse: (why: string) => never,
+): void {
   const local = supportedFeatures.find((candidate) => candidate.name === feature);
   if (local === undefined) return refuse(`Local controller ${view.settings.nodeId} does not support this feature.`);
   if (level < local.minSupportedVersion || level > local.maxSupportedVersion) {

@@ -11,7 +11,7 @@ import {
   type TopicImage,
 } from '../metadata/topics-image.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
-import type { ControllerView, ControllerResult } from './decision.ts';
+import type { ControllerDecisionContext, ControllerResult } from './decision.ts';
 import { basePartitionChangeOptions, readTopicElectionConfig, type TopicElectionConfig } from './leadership-control.ts';
 import { buildPartitionChangeRecord } from './partition-change.ts';
 
@@ -19,7 +19,7 @@ type RequestedPartition = AlterPartitionRequest['topics'][number]['partitions'][
 type PartitionResult = AlterPartitionResponse['topics'][number]['partitions'][number];
 
 export function alterPartition(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: AlterPartitionRequest,
   apiVersion: number,
 ): ControllerResult<AlterPartitionResponse> {
@@ -48,7 +48,7 @@ function failed(partitionIndex: number, errorCode: number): PartitionResult {
 }
 
 function alterOne(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   brokerId: number,
   { topic, rules }: { readonly topic: TopicImage; readonly rules: TopicElectionConfig },
   requested: RequestedPartition,
@@ -89,7 +89,7 @@ function alterOne(
 }
 
 function validateIsrChange(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   brokerId: number,
   partition: PartitionRegistration,
   requested: RequestedPartition,
@@ -111,7 +111,7 @@ function validateIsrChange(
 }
 
 function isEligible(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   member: { readonly brokerId: number; readonly brokerEpoch: number },
 ): boolean {
   const broker = view.image.cluster.brokers.get(member.brokerId);

@@ -11,12 +11,12 @@ import { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { controllerView } from './decision.test-kit.ts';
 import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 
 const directory = 'tests/conformance/vectors/datadir';
 const clusterId = 'any';
 
-function viewOf(image: MetadataImage): ControllerView {
+function viewOf(image: MetadataImage): ControllerDecisionContext {
   const settings = new BrokerSettings({ 'node.id': '1', 'min.insync.replicas': '2' });
   const random = { next: () => 0, below: () => 0, bytes: (count: number) => new Uint8Array(count) };
   const nextOffset = image.provenance.lastContainedOffset + 1;

@@ -17,7 +17,7 @@ import {
   ApiError,
   noError,
   recordsPerPeriodicTaskMax,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
   type RequestItemError,
 } from './decision.ts';
@@ -44,7 +44,7 @@ export type BrokerAvailabilityChange = {
  */
 export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: ElectionStrategy };
 
-export function readTopicElectionConfig(view: ControllerView, topic: TopicImage): TopicElectionConfig {
+export function readTopicElectionConfig(view: ControllerDecisionContext, topic: TopicImage): TopicElectionConfig {
   return {
     minInSyncReplicas: effectiveMinInSyncReplicas(view, topic),
     election: isUncleanElectionEnabled(view, topic.name) ? 'unclean' : 'online',
@@ -56,7 +56,7 @@ export function readTopicElectionConfig(view: ControllerView, topic: TopicImage)
  * describe its particular change.
  */
 export function basePartitionChangeOptions(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   topic: TopicImage,
   partitionId: number,
   partition: PartitionRegistration,
@@ -75,7 +75,7 @@ export function basePartitionChangeOptions(
 
 export type TopicPartitionEntry = readonly [TopicImage, number, PartitionRegistration];
 
-export function* allPartitions(view: ControllerView): Generator<TopicPartitionEntry> {
+export function* allPartitions(view: ControllerDecisionContext): Generator<TopicPartitionEntry> {
   for (const topic of view.image.topics.byId.values()) {
     for (const [index, partition] of topic.partitions) yield [topic, index, partition];
   }
@@ -92,7 +92,7 @@ function isAffected(partition: PartitionRegistration, event: BrokerAvailabilityC
 }
 
 export function* filterPartitions(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   isWanted: (partition: PartitionRegistration) => boolean,
 ): Generator<TopicPartitionEntry> {
   for (const partitionEntry of allPartitions(view)) if (isWanted(partitionEntry[2])) yield partitionEntry;
@@ -103,7 +103,7 @@ export function* filterPartitions(
  * to check. Unaffected partitions get no record.
  */
 export function generateLeaderAndIsrUpdates(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   event: BrokerAvailabilityChange,
   among: Iterable<TopicPartitionEntry> = allPartitions(view),
 ): MetadataRecord[] {
@@ -142,7 +142,7 @@ const preferredElection = 0;
 const uncleanElection = 1;
 
 export function electLeaders(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: ElectLeadersRequest,
 ): ControllerResult<ElectLeadersResponse> {
   const { electionType, topicPartitions } = request;
@@ -183,7 +183,12 @@ function refusal(errorCode: number, errorMessage: string): ElectionOutcome {
   return { record: null, error: { errorCode, errorMessage } };
 }
 
-function electLeader(view: ControllerView, name: string, index: number, isUnclean: boolean): ElectionOutcome {
+function electLeader(
+  view: ControllerDecisionContext,
+  name: string,
+  index: number,
+  isUnclean: boolean,
+): ElectionOutcome {
   const topic = view.image.topics.byName.get(name);
   if (topic === undefined) return refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such topic as ${name}`);
   const partition = topic.partitions.get(index);
@@ -206,7 +211,7 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
  * Moves leadership back to preferred leaders that are in sync (`auto.leader.rebalance.enable`). Returns at most
  * `recordsPerPeriodicTaskMax` records per call.
  */
-export function balanceLeaders(view: ControllerView): MetadataRecord[] {
+export function balanceLeaders(view: ControllerDecisionContext): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {
     if (records.length >= recordsPerPeriodicTaskMax) break;
@@ -224,7 +229,7 @@ export function balanceLeaders(view: ControllerView): MetadataRecord[] {
  * Elects leaders for offline partitions whose topic allows unclean elections. Returns at most
  * `recordsPerPeriodicTaskMax` records per call.
  */
-export function electUncleanLeaders(view: ControllerView): MetadataRecord[] {
+export function electUncleanLeaders(view: ControllerDecisionContext): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {
     if (records.length >= recordsPerPeriodicTaskMax) break;

@@ -6,14 +6,14 @@ import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../m
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import { brokerConfigValue } from '../metadata/configs/config-schema.ts';
 import {
-  directoryUnassigned,
+  unassignedDirectoryId,
   isDirectoryOnline,
   type PartitionRegistration,
   type TopicImage,
 } from '../metadata/topics-image.ts';
-import type { ControllerView } from './decision.ts';
+import type { ControllerDecisionContext } from './decision.ts';
 
-export function isActiveBroker(view: ControllerView, brokerId: number): boolean {
+export function isActiveBroker(view: ControllerDecisionContext, brokerId: number): boolean {
   const broker = view.image.cluster.brokers.get(brokerId);
   return broker !== undefined && isBrokerActive(broker);
 }
@@ -24,14 +24,14 @@ export function isActiveBroker(view: ControllerView, brokerId: number): boolean 
  * fenced.
  */
 export function createLeaderEligibilityCheck(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   partition: PartitionRegistration,
   isAlive: (brokerId: number) => boolean = (brokerId) => isActiveBroker(view, brokerId),
 ): (brokerId: number) => boolean {
   return (brokerId) => {
     if (!isAlive(brokerId)) return false;
     const broker = view.image.cluster.brokers.get(brokerId);
-    const directory = partition.directories[partition.replicas.indexOf(brokerId)] ?? directoryUnassigned;
+    const directory = partition.directories[partition.replicas.indexOf(brokerId)] ?? unassignedDirectoryId;
     return broker !== undefined && isDirectoryOnline(directory, broker.directories);
   };
 }
@@ -40,26 +40,26 @@ export function createLeaderEligibilityCheck(
  * Returns the log directory id for a new replica on the broker. If the broker has several log directories, returns the
  * "unassigned" id, and the broker chooses a directory itself.
  */
-export function chooseDefaultLogDirectory(view: ControllerView, brokerId: number): string {
+export function chooseDefaultLogDirectory(view: ControllerDecisionContext, brokerId: number): string {
   const directories = view.image.cluster.brokers.get(brokerId)?.directories ?? [];
-  return (directories.length === 1 ? directories[0] : undefined) ?? directoryUnassigned;
+  return (directories.length === 1 ? directories[0] : undefined) ?? unassignedDirectoryId;
 }
 
-export function isElrEnabled(view: ControllerView): boolean {
+export function isElrEnabled(view: ControllerDecisionContext): boolean {
   return featureLevel(view.image.features, elrFeature) >= 1;
 }
 
-function topicSetting(view: ControllerView, topic: string, name: string): string {
+function topicSetting(view: ControllerDecisionContext, topic: string, name: string): string {
   const set = configValues(view.image.configs, ConfigResourceType.TOPIC, topic).get(name);
   return set ?? brokerConfigValue(name, view.settings.layers(view.image)) ?? '';
 }
 
 /** Returns the topic's `min.insync.replicas`, capped at the replica count of its partition 0. */
-export function effectiveMinInSyncReplicas(view: ControllerView, topic: TopicImage): number {
+export function effectiveMinInSyncReplicas(view: ControllerDecisionContext, topic: TopicImage): number {
   const replicas = topic.partitions.get(0)?.replicas.length ?? 1;
   return Math.min(Number(topicSetting(view, topic.name, 'min.insync.replicas')), replicas);
 }
 
-export function isUncleanElectionEnabled(view: ControllerView, topic: string): boolean {
+export function isUncleanElectionEnabled(view: ControllerDecisionContext, topic: string): boolean {
   return isTrueSetting(topicSetting(view, topic, 'unclean.leader.election.enable'));
 }

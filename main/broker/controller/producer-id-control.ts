@@ -6,12 +6,12 @@ import type {
   AllocateProducerIdsResponse,
 } from '../../wire/protocol/messages/allocate-producer-ids.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
-import { ApiError, type ControllerView, type ControllerResult } from './decision.ts';
+import { ApiError, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
 
 export const producerIdBlockSize = 1000;
 
 export function allocateProducerIds(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: AllocateProducerIdsRequest,
 ): ControllerResult<AllocateProducerIdsResponse> {
   const { brokerId, brokerEpoch } = request;

@@ -33,7 +33,7 @@ import {
   ApiError,
   notControllerError,
   recordsPerPeriodicTaskMax,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
 } from './decision.ts';
 import { BrokerFencingQueue } from './broker-fencing-queue.ts';
@@ -47,7 +47,7 @@ import { PeriodicTasks } from './periodic-tasks.ts';
 const pendingRequestsMax = 10_000;
 
 /** The part of RaftNode that the controller uses. */
-export type ControllerRaft = {
+export type ControllerRaftClient = {
   readonly logEndOffset: number;
   leaderAndEpoch(): LeaderAndEpoch;
   /** Appends the records atomically and returns the offset of the last one. */
@@ -66,7 +66,7 @@ export type QuorumControllerOptions = {
   readonly settings: BrokerSettings;
   /** Returns the first records of a new cluster's metadata log. */
   readonly bootstrapRecords: () => readonly MetadataRecord[];
-  readonly raft: ControllerRaft;
+  readonly raft: ControllerRaftClient;
   /**
    * The metadata loader. Register the loader as a Raft listener before the controller, so that the loader's image is up
    * to date when the controller becomes active.
@@ -154,7 +154,7 @@ export class QuorumController {
    */
   perform<Response>(
     cause: string,
-    decide: (view: ControllerView) => ControllerResult<Response>,
+    decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
     afterAppend?: AfterAppend,
   ): Promise<Response> {
     return new Promise((resolve, reject) => {
@@ -181,7 +181,7 @@ export class QuorumController {
   registerBroker(request: BrokerRegistrationRequest): Promise<BrokerRegistrationResponse> {
     const { brokerId, incarnationId } = request;
     let isNewIncarnation = false;
-    const decide = (view: ControllerView): ControllerResult<BrokerRegistrationResponse> => {
+    const decide = (view: ControllerDecisionContext): ControllerResult<BrokerRegistrationResponse> => {
       isNewIncarnation = view.image.cluster.brokers.get(brokerId)?.incarnationId !== incarnationId;
       return registerBroker(view, request);
     };
@@ -199,7 +199,7 @@ export class QuorumController {
   async performWithinQuota<Response extends { readonly throttleTimeMs: number }>(
     cause: string,
     client: { readonly quota: QuotaClient; readonly isStrict: boolean },
-    decide: (view: ControllerView) => ControllerResult<Response>,
+    decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
   ): Promise<Response> {
     let throttleMs = (): number => 0;
     const response = await this.perform(cause, (view) => {
@@ -214,7 +214,7 @@ export class QuorumController {
     const { brokerId, currentMetadataOffset } = request;
     let next: BrokerState = 'fenced';
     let isStopping = false;
-    const decide = (view: ControllerView): ControllerResult<BrokerHeartbeatResponse> => {
+    const decide = (view: ControllerDecisionContext): ControllerResult<BrokerHeartbeatResponse> => {
       const decision = processBrokerHeartbeat(view, request);
       next = decision.next;
       isStopping = view.heartbeats.stateOf(brokerId)?.controlledShutdownOffset !== null;
@@ -230,7 +230,7 @@ export class QuorumController {
     });
   }
 
-  #view(active: Active): ControllerView {
+  #view(active: Active): ControllerDecisionContext {
     const { clock, random, clusterId, settings, raft, replicasMax } = this.#options;
     return {
       replicasMax,
@@ -249,7 +249,7 @@ export class QuorumController {
 
   #decide<Response>(
     active: Active,
-    decide: (view: ControllerView) => ControllerResult<Response>,
+    decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
   ): ControllerResult<Response> {
     try {
       return decide(this.#view(active));
@@ -343,7 +343,7 @@ export class QuorumController {
    */
   #inBackground(
     cause: string,
-    decide: (view: ControllerView) => readonly MetadataRecord[],
+    decide: (view: ControllerDecisionContext) => readonly MetadataRecord[],
     afterAppend?: AfterAppend,
   ): Promise<void> {
     const done = this.perform(cause, (view) => ({ records: decide(view), response: undefined }), afterAppend);
@@ -356,10 +356,10 @@ export class QuorumController {
    * Performs one run of a batched background task. Returns true if the run reached `recordsPerPeriodicTaskMax`, so more
    * work may remain.
    */
-  #runBatchedTask(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
+  #runBatchedTask(cause: string, decide: (view: ControllerDecisionContext) => readonly MetadataRecord[]): boolean {
     let count = 0;
     let isWritten = false;
-    const decideAndCount = (view: ControllerView): readonly MetadataRecord[] => {
+    const decideAndCount = (view: ControllerDecisionContext): readonly MetadataRecord[] => {
       const records = decide(view);
       count = records.length;
       return records;
@@ -401,7 +401,7 @@ function heartbeatCause(request: BrokerHeartbeatRequest): string {
  * records. If the previous controller left a metadata transaction open, a single record aborts it.
  */
 function activationRecords(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   isInTransaction: boolean,
   bootstrapRecords: () => readonly MetadataRecord[],
 ): readonly MetadataRecord[] {

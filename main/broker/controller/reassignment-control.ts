@@ -17,7 +17,7 @@ import {
   ApiError,
   captureItemError,
   checkRecordLimit,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
 } from './decision.ts';
 import { basePartitionChangeOptions } from './leadership-control.ts';
@@ -36,7 +36,7 @@ const emptyRequestResponse: AlterPartitionReassignmentsResponse = {
 };
 
 export function alterPartitionReassignments(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: AlterPartitionReassignmentsRequest,
 ): ControllerResult<AlterPartitionReassignmentsResponse> {
   if (request.topics.length === 0) return { records: [], response: emptyRequestResponse };
@@ -63,7 +63,7 @@ export function alterPartitionReassignments(
 }
 
 function reassign(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   name: string,
   index: number,
   replicas: readonly number[] | null,
@@ -102,7 +102,7 @@ function originalReplicas(partition: PartitionRegistration): number[] {
 }
 
 function cancel(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   topic: TopicImage,
   index: number,
   partition: PartitionRegistration,
@@ -130,7 +130,7 @@ function cancel(
 }
 
 export function listPartitionReassignments(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: ListPartitionReassignmentsRequest,
 ): ControllerResult<ListPartitionReassignmentsResponse> {
   const wanted =
@@ -149,7 +149,7 @@ export function listPartitionReassignments(
 }
 
 function listOngoingReassignments(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   name: string,
   indexes: readonly number[],
 ): ListPartitionReassignmentsResponse['topics'][number]['partitions'][number][] {

@@ -4,7 +4,7 @@
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { isActiveBroker } from './metadata-queries.ts';
-import { ApiError, type ControllerView } from './decision.ts';
+import { ApiError, type ControllerDecisionContext } from './decision.ts';
 
 /**
  * The heap budget per replica, including its metadata. Usage measured with 50,000 partitions on three brokers was below
@@ -27,7 +27,7 @@ export function countNewReplicas(records: readonly MetadataRecord[]): number {
  * Throws POLICY_VIOLATION if the new replicas would take the average replica count per active broker above the heap
  * limit. One limit serves all brokers, because they run on the same machine with the same heap size.
  */
-export function checkReplicaMemoryLimit(view: ControllerView, newReplicas: number): void {
+export function checkReplicaMemoryLimit(view: ControllerDecisionContext, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;
   let replicas = newReplicas;
   for (const { partitions } of image.topics.byId.values()) {

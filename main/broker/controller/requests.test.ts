@@ -12,7 +12,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { controllerView } from './decision.test-kit.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
 import { registerBroker } from './cluster-control.ts';
-import type { ControllerView, ControllerResult } from './decision.ts';
+import type { ControllerDecisionContext, ControllerResult } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
 import { electLeaders } from './leadership-control.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './reassignment-control.ts';
@@ -58,13 +58,13 @@ class Cluster {
 
   replicasMax = Infinity;
 
-  get view(): ControllerView {
+  get view(): ControllerDecisionContext {
     const { image, replicasMax } = this;
     const settings = new BrokerSettings({ 'node.id': '1', 'default.replication.factor': '3', 'num.partitions': '4' });
     return controllerView({ image, settings, random: this.#random, nextOffset: 101, replicasMax });
   }
 
-  run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {
+  run<Response>(decide: (view: ControllerDecisionContext) => ControllerResult<Response>): Response {
     const { records, response } = decide(this.view);
     this.replay(records);
     return response;

@@ -20,7 +20,7 @@ import {
   ApiError,
   captureItemError,
   checkRecordLimit,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
 } from './decision.ts';
 
@@ -32,7 +32,7 @@ type Result = AlterUserScramCredentialsResponse['results'][number];
 const metadataVersionMin = 11;
 
 export function alterUserScramCredentials(
-  { image }: ControllerView,
+  { image }: ControllerDecisionContext,
   request: AlterUserScramCredentialsRequest,
 ): ControllerResult<AlterUserScramCredentialsResponse> {
   const isSupported = (image.features.metadataVersion ?? 0) >= metadataVersionMin;

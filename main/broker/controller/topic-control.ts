@@ -21,7 +21,7 @@ import {
   captureItemError,
   recordsPerRequestMax,
   checkRecordLimit,
-  type ControllerView,
+  type ControllerDecisionContext,
   type ControllerResult,
 } from './decision.ts';
 import { checkReplicaMemoryLimit, countNewReplicas } from './replica-limit.ts';
@@ -44,7 +44,7 @@ function duplicates(names: readonly string[]): Set<string> {
 }
 
 export function createTopics(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: CreateTopicsRequest,
 ): ControllerResult<CreateTopicsResponse> {
   const records: MetadataRecord[] = [];
@@ -81,7 +81,7 @@ export function createTopics(
 }
 
 /** Returns the total number of partitions that a CreateTopics request specifies. */
-function countRequestedPartitions({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
+function countRequestedPartitions({ settings }: ControllerDecisionContext, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;
     return numPartitions === -1 ? settings.number('num.partitions') : Math.max(0, numPartitions);
@@ -102,7 +102,7 @@ function failedTopic(name: string, errorCode: number, errorMessage: string | nul
   };
 }
 
-function checkNewName(view: ControllerView, name: string, createdNames: readonly string[]): void {
+function checkNewName(view: ControllerDecisionContext, name: string, createdNames: readonly string[]): void {
   if (name === metadataTopicName) {
     throw new ApiError(ErrorCode.INVALID_REQUEST, `Creation of internal topic ${metadataTopicName} is prohibited.`);
   }
@@ -121,7 +121,7 @@ function checkNewName(view: ControllerView, name: string, createdNames: readonly
 }
 
 function createTopic(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   topic: CreatableTopic,
   createdNames: readonly string[],
 ): { readonly records: MetadataRecord[]; readonly result: TopicResult } {
@@ -169,7 +169,7 @@ function createTopic(
 }
 
 function newPartition(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   replicas: readonly number[],
   isr: readonly number[],
 ): PartitionRegistration {
@@ -195,7 +195,7 @@ function newPartition(
  * `replicationFactor` is not null, the list must have that length.
  */
 export function validateManualReplicaAssignment(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   replicas: readonly number[],
   replicationFactor: number | null,
 ): void {
@@ -220,7 +220,7 @@ export function validateManualReplicaAssignment(
 }
 
 function manuallyAssignedPartition(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   replicas: readonly number[],
   replicationFactor: number | null,
   index: number,
@@ -236,7 +236,7 @@ function manuallyAssignedPartition(
   return newPartition(view, replicas, isr);
 }
 
-function assignedPartitions(view: ControllerView, topic: CreatableTopic): PartitionRegistration[] {
+function assignedPartitions(view: ControllerDecisionContext, topic: CreatableTopic): PartitionRegistration[] {
   const refuse = (code: number, message: string): never => {
     throw new ApiError(code, message);
   };
@@ -273,7 +273,7 @@ function assignedPartitions(view: ControllerView, topic: CreatableTopic): Partit
   });
 }
 
-function usableBrokers(view: ControllerView): UsableBroker[] {
+function usableBrokers(view: ControllerDecisionContext): UsableBroker[] {
   const brokers: UsableBroker[] = [];
   for (const broker of view.image.cluster.brokers.values()) {
     const cordoned = broker.cordonedDirectories ?? [];
@@ -287,7 +287,7 @@ function usableBrokers(view: ControllerView): UsableBroker[] {
 }
 
 function autoPlacePartitions(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   partitionCount: number,
   replicationFactor: number,
 ): PartitionRegistration[] {
@@ -310,7 +310,7 @@ function refuseTooManyPartitions(count: number): void {
   }
 }
 
-function placedPartitions(view: ControllerView, topic: CreatableTopic): PartitionRegistration[] {
+function placedPartitions(view: ControllerDecisionContext, topic: CreatableTopic): PartitionRegistration[] {
   if (topic.replicationFactor < -1 || topic.replicationFactor === 0) {
     throw new ApiError(
       ErrorCode.INVALID_REPLICATION_FACTOR,
@@ -338,7 +338,7 @@ type DeletionResult = DeleteTopicsResponse['responses'][number];
  * with both fails without affecting the other entries.
  */
 export function deleteTopics(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: DeleteTopicsRequest,
   apiVersion: number,
 ): ControllerResult<DeleteTopicsResponse> {
@@ -396,7 +396,7 @@ function unknownTopic(name: string | null, topicId: string): DeletionResult {
 }
 
 export function createPartitions(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: CreatePartitionsRequest,
 ): ControllerResult<CreatePartitionsResponse> {
   const records: MetadataRecord[] = [];
@@ -424,7 +424,7 @@ export function createPartitions(
  * has already added to other topics.
  */
 function addedPartitions(
-  view: ControllerView,
+  view: ControllerDecisionContext,
   request: CreatePartitionsRequest['topics'][number],
   earlierReplicas: number,
 ): MetadataRecord[] {

@@ -32,7 +32,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { ShareStateStore } from './share/share-state-store.ts';
 import { readGroupCoordinatorConfig } from './group/group-config.ts';
-import { GroupCoordinator, type FetchedOffsets } from './group/group-coordinator.ts';
+import { GroupCoordinator, type GroupOffsetFetchResult } from './group/group-coordinator.ts';
 
 type Waiting = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
 
@@ -371,7 +371,7 @@ export class GroupHarness {
     return pending.then((response) => response.topics?.[0]?.partitions?.[0]?.errorCode ?? -99);
   }
 
-  fetch(requireStable = false, groupId = 'group'): Promise<FetchedOffsets> {
+  fetch(requireStable = false, groupId = 'group'): Promise<GroupOffsetFetchResult> {
     const topics = [{ name: 'orders', topicId: zeroUuid, partitionIndexes: [0] }];
     const query = { groupId, memberId: null, memberEpoch: -1, topics };
     return Promise.resolve(this.coordinator.fetchOffsets(query, requireStable));

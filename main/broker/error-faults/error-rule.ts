@@ -76,7 +76,7 @@ export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(inje
  * Builds a rule that fails the whole request with the error response that `respond` builds. Use it where a top-level
  * error code is not enough, for example because the response has an error code for each group.
  */
-export function createPerItemErrorRule<Request, Response>(
+export function createCustomResponseErrorRule<Request, Response>(
   api: Api<Request, Response>,
   respond: (request: Request, error: InjectedError, version: number) => Writable<Response>,
 ): ErrorRule {

@@ -14,7 +14,7 @@ import type { ErrorRule, ErrorInjection, TopicReference } from './error-rule.ts'
 import { perTopicErrorRules } from './topic-rules.ts';
 import { wholeRequestErrorRules } from './whole-rules.ts';
 
-export type FailingRoutesOptions = {
+export type ErrorFaultRoutesOptions = {
   readonly faults: ErrorFaultRegistry;
   /** Returns the name of the topic with this id, or null if there is no such topic. */
   readonly topicName: (topicId: string) => string | null;
@@ -26,7 +26,7 @@ const topicResourceType = 2;
 /** The first AddPartitionsToTxn version that only brokers send. */
 const brokerAddPartitionsFrom = 4;
 
-export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: FailingRoutesOptions): Route[] {
+export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: ErrorFaultRoutesOptions): Route[] {
   const { faults } = options;
   return routes.map((route) => {
     const rule = rules[route.api.name];
@@ -43,7 +43,7 @@ export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: Fai
 function serveWithFaults(
   { api, handler }: Route,
   rule: ErrorRule,
-  { faults, topicName, fetchSession }: FailingRoutesOptions,
+  { faults, topicName, fetchSession }: ErrorFaultRoutesOptions,
   original: RequestContext,
   originalRequest: unknown,
 ): HandlerResult<unknown> {
@@ -89,7 +89,7 @@ function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown):
   return (replicaId ?? -1) >= 0 || (replicaState?.replicaId ?? -1) >= 0;
 }
 
-function nameOf(reference: TopicReference, topicName: FailingRoutesOptions['topicName']): string | null {
+function nameOf(reference: TopicReference, topicName: ErrorFaultRoutesOptions['topicName']): string | null {
   const { name, topic, topicId, resourceType, resourceName } = reference;
   if (resourceType !== undefined) return resourceType === topicResourceType ? (resourceName ?? null) : null;
   // API versions that use topic ids leave the topic name empty, so fall back to looking up the name by id.

@@ -1,7 +1,7 @@
 // The error rules for Produce, Fetch, ShareFetch and ShareAcknowledge. These rules usually set an error code on each
 // affected partition, which is where clients expect it. A session error can fail the whole request instead.
 
-import { CloseConnection } from '../../wire/net/router.ts';
+import { CloseConnectionSignal } from '../../wire/net/router.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -28,7 +28,7 @@ export const produceErrorRule = defineErrorRule(produceApi, (injection) => {
   if (injection.request.acks !== 0 || !isFailed) return result;
   // With acks=0 there is no response. Kafka closes the connection instead, so that the producer refreshes its metadata.
   const close = (): never => {
-    throw new CloseConnection('an error fault failed a produce request with acks=0; the connection is closed');
+    throw new CloseConnectionSignal('an error fault failed a produce request with acks=0; the connection is closed');
   };
   return result instanceof Promise ? result.then(close) : close();
 });

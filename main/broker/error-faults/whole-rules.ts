@@ -20,7 +20,7 @@ import { streamsGroupDescribeApi } from '../../wire/protocol/messages/streams-gr
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import { mapResponse } from '../access/guards/guard.ts';
 import {
-  createPerItemErrorRule,
+  createCustomResponseErrorRule,
   defineErrorRule,
   topLevelErrorRule,
   type ErrorRule,
@@ -67,60 +67,60 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, Er
   ApiVersions: defineErrorRule(apiVersionsApi, ({ request, error, claim, serve }) =>
     mapResponse(serve(request), (response) => (claim() ? { ...response, ...error } : response)),
   ),
-  FindCoordinator: createPerItemErrorRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
+  FindCoordinator: createCustomResponseErrorRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
     ...error,
     ...noNode,
     coordinators: coordinatorKeys.map((key) => ({ key, ...error, ...noNode })),
   })),
-  JoinGroup: createPerItemErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
+  JoinGroup: createCustomResponseErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
     ...error,
     memberId,
     protocolName: version >= nullProtocolNameFrom ? null : '',
   })),
-  InitProducerId: createPerItemErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
-  DescribeGroups: createPerItemErrorRule(describeGroupsApi, ({ groups }, error) => ({
+  InitProducerId: createCustomResponseErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
+  DescribeGroups: createCustomResponseErrorRule(describeGroupsApi, ({ groups }, error) => ({
     groups: failGroups(groups, error),
   })),
-  DeleteGroups: createPerItemErrorRule(deleteGroupsApi, ({ groupsNames }, error) => ({
+  DeleteGroups: createCustomResponseErrorRule(deleteGroupsApi, ({ groupsNames }, error) => ({
     results: failGroups(groupsNames, error),
   })),
-  ConsumerGroupDescribe: createPerItemErrorRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
+  ConsumerGroupDescribe: createCustomResponseErrorRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  ShareGroupDescribe: createPerItemErrorRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
+  ShareGroupDescribe: createCustomResponseErrorRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  StreamsGroupDescribe: createPerItemErrorRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
+  StreamsGroupDescribe: createCustomResponseErrorRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  DescribeTransactions: createPerItemErrorRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
+  DescribeTransactions: createCustomResponseErrorRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
     transactionStates: transactionalIds.map((transactionalId) => ({ transactionalId, ...error })),
   })),
-  CreateAcls: createPerItemErrorRule(createAclsApi, ({ creations }, error) => ({
+  CreateAcls: createCustomResponseErrorRule(createAclsApi, ({ creations }, error) => ({
     results: creations.map(() => error),
   })),
-  DeleteAcls: createPerItemErrorRule(deleteAclsApi, ({ filters }, error) => ({
+  DeleteAcls: createCustomResponseErrorRule(deleteAclsApi, ({ filters }, error) => ({
     filterResults: filters.map(() => error),
   })),
-  AlterClientQuotas: createPerItemErrorRule(alterClientQuotasApi, ({ entries }, error) => ({
+  AlterClientQuotas: createCustomResponseErrorRule(alterClientQuotasApi, ({ entries }, error) => ({
     entries: entries.map(({ entity }) => ({ entity, ...error })),
   })),
-  DescribeUserScramCredentials: createPerItemErrorRule(describeUserScramCredentialsApi, ({ users }, error) => ({
+  DescribeUserScramCredentials: createCustomResponseErrorRule(describeUserScramCredentialsApi, ({ users }, error) => ({
     ...error,
     results: (users ?? []).map(({ name }) => ({ user: name, ...error })),
   })),
-  AlterUserScramCredentials: createPerItemErrorRule(
+  AlterUserScramCredentials: createCustomResponseErrorRule(
     alterUserScramCredentialsApi,
     ({ deletions, upsertions }, error) => ({
       results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({ user, ...error })),
     }),
   ),
-  DescribeLogDirs: createPerItemErrorRule(describeLogDirsApi, (_, error, version) =>
+  DescribeLogDirs: createCustomResponseErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
   // WriteTxnMarkers needs a rule although it is mainly an inter-broker API, because an admin client sends it to abort a
   // hanging transaction.
-  WriteTxnMarkers: createPerItemErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
+  WriteTxnMarkers: createCustomResponseErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,
       topics: topics.map(({ name, partitionIndexes }) => ({

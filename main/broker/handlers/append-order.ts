@@ -5,7 +5,7 @@
  * A Produce request that has started appending its batches. `appended` settles once all the batches are in the log. It
  * is undefined if they were all appended synchronously.
  */
-export type StartedAppend<Response> = {
+export type InFlightProduceAppend<Response> = {
   readonly response: Response | Promise<Response>;
   readonly appended: Promise<void> | undefined;
 };
@@ -18,9 +18,9 @@ export class ProduceAppendSequencer<Response> {
    * Calls `begin` to start a request's appends, as soon as the connection's earlier requests have finished theirs.
    * Returns the request's response.
    */
-  enqueue(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
+  enqueue(connectionId: string, begin: () => InFlightProduceAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
-    const { response, appended } = before === undefined ? begin() : flattenStartedAppend(before.then(begin));
+    const { response, appended } = before === undefined ? begin() : unwrapProduceAppendPromise(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
     return response;
   }
@@ -35,6 +35,8 @@ export class ProduceAppendSequencer<Response> {
   }
 }
 
-export function flattenStartedAppend<Response>(queued: Promise<StartedAppend<Response>>): StartedAppend<Response> {
+export function unwrapProduceAppendPromise<Response>(
+  queued: Promise<InFlightProduceAppend<Response>>,
+): InFlightProduceAppend<Response> {
   return { response: queued.then(({ response }) => response), appended: queued.then(({ appended }) => appended) };
 }

@@ -14,7 +14,7 @@ const allGroupOperationBits = encodeAuthorizedOperations(operationsByResourceTyp
  * Adds the authorized operations to a group's description, if the client requested them and the description is not an
  * error.
  */
-export function withGroupOperations<Group extends { readonly errorCode?: number | undefined }>(
+export function withAuthorizedGroupOperations<Group extends { readonly errorCode?: number | undefined }>(
   group: Group,
   isRequested: boolean,
 ): Group & { readonly authorizedOperations: number } {

@@ -24,7 +24,7 @@ import type { TlsStores } from '../listeners/tls-stores.ts';
 import { forwardToController } from './forwarding.ts';
 import { changeLoggerLevels } from './logger-levels.ts';
 
-export type ConfigChangesOptions = {
+export type ConfigChangeRoutesOptions = {
   readonly controllerChannel: ControllerChannel;
   readonly image: () => MetadataImage;
   readonly nodeId: number;
@@ -43,7 +43,7 @@ type Response = { readonly responses: readonly (Outcome & Pick<Resource, 'resour
 
 const deleteOperation = 1;
 
-export function configChangeRoutes(options: ConfigChangesOptions): Route[] {
+export function configChangeRoutes(options: ConfigChangeRoutesOptions): Route[] {
   return [incrementalAlterConfigsApi as Api, alterConfigsApi as Api].map((api) =>
     route(api, { listeners: ['client'] }, (context, request) =>
       change(options, api as unknown as Api<Request, Response>, context, request as Request),
@@ -52,7 +52,7 @@ export function configChangeRoutes(options: ConfigChangesOptions): Route[] {
 }
 
 async function change(
-  options: ConfigChangesOptions,
+  options: ConfigChangeRoutesOptions,
   api: Api<Request, Response>,
   context: RequestContext,
   request: Request,
@@ -90,7 +90,7 @@ function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonl
  */
 export function wrapRouteForLoggerLevels(
   served: Route,
-  options: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
+  options: Pick<ConfigChangeRoutesOptions, 'access' | 'loggers' | 'nodeId'>,
 ): Route {
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, body: unknown): Promise<Writable<Response> | null> => {
@@ -125,7 +125,7 @@ function splitLocalResults(
 
 /** Applies a BROKER_LOGGER change. Returns null for other resource types. */
 function loggerOutcome(
-  { access, loggers, nodeId }: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
+  { access, loggers, nodeId }: Pick<ConfigChangeRoutesOptions, 'access' | 'loggers' | 'nodeId'>,
   context: RequestContext,
   { resourceType, resourceName, configs }: Resource,
   validateOnly: boolean,
@@ -138,7 +138,7 @@ function loggerOutcome(
 }
 
 /** Runs the checks that only this broker can make. Returns null if the resource should be forwarded. */
-function validateLocally(options: ConfigChangesOptions, resource: Resource, replaces: boolean): Outcome | null {
+function validateLocally(options: ConfigChangeRoutesOptions, resource: Resource, replaces: boolean): Outcome | null {
   const { resourceType, resourceName, configs } = resource;
   const { nodeId, image, listeners, stores } = options;
   if (resourceType !== ConfigResourceType.BROKER || resourceName === '') return null;

@@ -10,7 +10,7 @@ import type {
   ConsumerGroupDescribeResponse,
 } from '../../wire/protocol/messages/consumer-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { withGroupOperations } from './authorized-operations.ts';
+import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
@@ -29,6 +29,8 @@ export function createConsumerGroupDescribeHandler({
     const described = await Promise.all(
       limitRepeatedNames(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
     );
-    return { groups: described.map((group) => withGroupOperations(group, request.includeAuthorizedOperations)) };
+    return {
+      groups: described.map((group) => withAuthorizedGroupOperations(group, request.includeAuthorizedOperations)),
+    };
   };
 }

@@ -8,7 +8,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { DescribeGroupsRequest, DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
-import { withGroupOperations } from './authorized-operations.ts';
+import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 /**
@@ -32,6 +32,8 @@ export function createDescribeGroupsHandler({
       const chunk = requested.slice(from, from + groupsPerIteration);
       described.push(...(await Promise.all(chunk.map((groupId) => groups.describeGroup(groupId, context.apiVersion)))));
     }
-    return { groups: described.map((group) => withGroupOperations(group, request.includeAuthorizedOperations)) };
+    return {
+      groups: described.map((group) => withAuthorizedGroupOperations(group, request.includeAuthorizedOperations)),
+    };
   };
 }

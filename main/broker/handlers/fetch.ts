@@ -12,7 +12,7 @@ import type { Handler } from '../../wire/net/handler.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import { isLedElsewhere, LeaderHints } from './leader-hints.ts';
+import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
 
 export type FetchCounters = { fetchRequests: number };
 
@@ -53,12 +53,12 @@ function withLeaderHints(
   const { responses } = response;
   // Adding leader hints requires copying the response, which may hold ten thousand partitions for a follower. Skip the
   // copy if no partition needs a hint.
-  if (responses?.some((topic) => topic.partitions?.some(isLedElsewhere)) !== true) return response;
+  if (responses?.some((topic) => topic.partitions?.some(needsLeaderHint)) !== true) return response;
   const hints = new LeaderHints(replicas, listenerName);
   const hinted = responses.map((topic) => ({
     ...topic,
     partitions: (topic.partitions ?? []).map((row) => {
-      if (!isLedElsewhere(row)) return row;
+      if (!needsLeaderHint(row)) return row;
       const topicId = toTopicId(topic.topicId ?? '');
       const currentLeader = hints.leaderOf(topicId, topic.topic ?? '', row.partitionIndex ?? -1);
       return { currentLeader, ...row };

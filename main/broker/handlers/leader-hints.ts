@@ -15,7 +15,7 @@ export type NodeEndpoint = {
 };
 
 /** Whether a partition's error calls for a leader hint. */
-export function isLedElsewhere({ errorCode }: { readonly errorCode?: number | undefined }): boolean {
+export function needsLeaderHint({ errorCode }: { readonly errorCode?: number | undefined }): boolean {
   return errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER || errorCode === ErrorCode.FENCED_LEADER_EPOCH;
 }
 

@@ -8,7 +8,7 @@ import { LogError } from '../log/log-error.ts';
 import type { TimestampAndOffset } from '../log/log-types.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
+import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { DiskError } from '../../runtime/runtime.ts';
@@ -85,7 +85,7 @@ export function createListOffsetsHandler(
       return listOffsets(context, request);
     } catch (error) {
       // A search by timestamp may need a compression codec that is not loaded yet. Load the codec and retry.
-      if (!(error instanceof CodecNotLoaded)) throw error;
+      if (!(error instanceof CodecNotLoadedError)) throw error;
       return prepareCompression(error.codec).then(() => listOffsets(context, request));
     }
   };

@@ -1,7 +1,7 @@
 // OffsetFetch, versions 1 to 10. Supports fetching all topics (KIP-88), leader epochs (KIP-320), stable offsets
 // (KIP-447), batched groups (KIP-709), member epochs (KIP-848) and, from version 10, topic ids (KIP-516).
 
-import type { FetchedOffsets, GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
+import type { GroupOffsetFetchResult, GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { OffsetFetchTopicResult, GroupOffsetFetchQuery } from '../coordinators/group/group-offsets.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -95,7 +95,7 @@ async function fetchById(
 
 function groupResponse(
   groupId: string,
-  { errorCode }: FetchedOffsets,
+  { errorCode }: GroupOffsetFetchResult,
   topics: readonly OffsetFetchTopicResult[],
 ): GroupResponse {
   return { groupId, errorCode, topics };

@@ -4,7 +4,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import {
   replicaDirectoryId,
-  directoryUnassigned,
+  unassignedDirectoryId,
   isDirectoryOnline,
   noLeader,
   type PartitionRegistration,
@@ -36,7 +36,7 @@ function isAlive(image: MetadataImage, listenerName: string, brokerId: number): 
 function isOffline(image: MetadataImage, listenerName: string, partition: PartitionRegistration, id: number): boolean {
   if (!isAlive(image, listenerName, id)) return true;
   const broker = image.cluster.brokers.get(id);
-  return !isDirectoryOnline(replicaDirectoryId(partition, id) ?? directoryUnassigned, broker?.directories ?? []);
+  return !isDirectoryOnline(replicaDirectoryId(partition, id) ?? unassignedDirectoryId, broker?.directories ?? []);
 }
 
 export type PartitionMetadataEntry = {

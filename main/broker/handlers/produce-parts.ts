@@ -11,7 +11,7 @@ import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, completeBatchSize } from '../../wire/records/record-batch.ts';
 import { checkProduceRecords, findCodecToLoad } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import { failedAppendOutcome, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
+import { failedAppendOutcome, type AppendOutcome, type PartitionAppendRequest } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
@@ -21,21 +21,29 @@ const adminClientId = '__admin_client';
 /**
  * One partition of a Produce request. If `target` is null, nothing is appended and `outcome` already holds the error.
  */
-export type PartitionAppend = { readonly index: number; target: AppendTarget | null; outcome: AppendOutcome };
+export type ProducePartitionEntry = {
+  readonly index: number;
+  target: PartitionAppendRequest | null;
+  outcome: AppendOutcome;
+};
 
-export type TopicAppends = { readonly name: string; readonly topicId: string; readonly parts: PartitionAppend[] };
+export type ProduceTopicEntry = {
+  readonly name: string;
+  readonly topicId: string;
+  readonly parts: ProducePartitionEntry[];
+};
 
 export function splitProduceRequest(
   replicas: ReplicaManager,
   context: RequestContext,
   request: ProduceRequest,
-): TopicAppends[] {
+): ProduceTopicEntry[] {
   const refusal = requestError(request);
-  const topics: TopicAppends[] = [];
+  const topics: ProduceTopicEntry[] = [];
   for (const { name, topicId, partitionData } of request.topicData) {
     // As in Kafka, omit a topic without partitions from the response.
     if (partitionData.length === 0) continue;
-    const parts: PartitionAppend[] = [];
+    const parts: ProducePartitionEntry[] = [];
     topics.push({ name, topicId, parts });
     for (const { index, records } of partitionData) {
       if (refusal !== null) {

@@ -12,7 +12,7 @@ import {
   type TransactionVerification,
   type PartitionVerificationResult,
 } from '../transaction-verification.ts';
-import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
+import type { ProducePartitionEntry, ProduceTopicEntry } from './produce-parts.ts';
 
 /**
  * Produce supports TRANSACTION_ABORTABLE from version 11 on. From version 12 on, the broker adds partitions to the
@@ -30,10 +30,11 @@ export function verifyTransaction(
   verification: TransactionVerification,
   { apiVersion }: RequestContext,
   { transactionalId }: ProduceRequest,
-  topics: readonly TopicAppends[],
+  topics: readonly ProduceTopicEntry[],
 ): Promise<void> | undefined {
   if (transactionalId === null) return undefined;
-  const parts: { readonly part: PartitionAppend; readonly partition: Partition; readonly batch: RecordBatch }[] = [];
+  const parts: { readonly part: ProducePartitionEntry; readonly partition: Partition; readonly batch: RecordBatch }[] =
+    [];
   for (const topic of topics) {
     for (const part of topic.parts) {
       if (part.target === null || typeof part.target.partition === 'number') continue;
@@ -67,7 +68,7 @@ export function verifyTransaction(
   return undefined;
 }
 
-function refuse(part: PartitionAppend, errorCode: number, errorMessage: string | null): void {
+function refuse(part: ProducePartitionEntry, errorCode: number, errorMessage: string | null): void {
   part.target = null;
   part.outcome = failedAppendOutcome(errorCode, errorMessage);
 }

@@ -7,19 +7,19 @@
 
 import { toTopicId, zeroTopicId } from '../../core/ids.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
-import { CloseConnection } from '../../wire/net/router.ts';
+import { CloseConnectionSignal } from '../../wire/net/router.ts';
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import type { AppendOutcome, AppendTarget, AppendOptions } from '../replication/appends.ts';
+import type { AppendOutcome, PartitionAppendRequest, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
-import { ProduceAppendSequencer, flattenStartedAppend, type StartedAppend } from './append-order.ts';
+import { ProduceAppendSequencer, unwrapProduceAppendPromise, type InFlightProduceAppend } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { needsCodecLoad, splitProduceRequest, type TopicAppends } from './produce-parts.ts';
+import { needsCodecLoad, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
 
 export type ProduceCounters = { produceRequests: number; failedProduceRequests: number };
@@ -78,17 +78,21 @@ class ProduceRequests {
     this.#dependencies = dependencies;
   }
 
-  begin(context: RequestContext, request: ProduceRequest): StartedAppend<Response> {
+  begin(context: RequestContext, request: ProduceRequest): InFlightProduceAppend<Response> {
     const { replicas, counters, transactionVerification } = this.#dependencies;
     counters.produceRequests++;
     const topics = splitProduceRequest(replicas, context, request);
     const verified = verifyTransaction(transactionVerification, context, request, topics);
     if (verified === undefined) return this.#append(context, request, topics);
-    return flattenStartedAppend(verified.then(() => this.#append(context, request, topics)));
+    return unwrapProduceAppendPromise(verified.then(() => this.#append(context, request, topics)));
   }
 
-  #append(context: RequestContext, request: ProduceRequest, topics: TopicAppends[]): StartedAppend<Response> {
-    const targets: AppendTarget[] = [];
+  #append(
+    context: RequestContext,
+    request: ProduceRequest,
+    topics: ProduceTopicEntry[],
+  ): InFlightProduceAppend<Response> {
+    const targets: PartitionAppendRequest[] = [];
     for (const topic of topics) for (const part of topic.parts) if (part.target !== null) targets.push(part.target);
     const appendOptions = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
     if (targets.length > partitionsPerStep)
@@ -104,10 +108,10 @@ class ProduceRequests {
   #appendInParts(
     context: RequestContext,
     request: ProduceRequest,
-    topics: TopicAppends[],
-    targets: readonly AppendTarget[],
+    topics: ProduceTopicEntry[],
+    targets: readonly PartitionAppendRequest[],
     appendOptions: AppendOptions,
-  ): StartedAppend<Response> {
+  ): InFlightProduceAppend<Response> {
     const { clock, replicas } = this.#dependencies;
     const parts: ReturnType<ReplicaManager['appendRecords']>[] = [];
     const steps = function* (): Generator {
@@ -125,7 +129,7 @@ class ProduceRequests {
   #respond(
     context: RequestContext,
     request: ProduceRequest,
-    topics: TopicAppends[],
+    topics: ProduceTopicEntry[],
     outcomes: readonly AppendOutcome[],
   ): Response {
     const { replicas, counters } = this.#dependencies;
@@ -141,7 +145,7 @@ class ProduceRequests {
     if (request.acks !== 0) return toResponse(replicas, topics, context);
     if (failed === null) return null;
     // With acks=0 there is no response, so closing the connection is the only way to signal an error.
-    throw new CloseConnection(
+    throw new CloseConnectionSignal(
       `a produce request with acks=0 failed: ${errorName(failed.errorCode)}; the connection is closed`,
     );
   }
@@ -149,7 +153,7 @@ class ProduceRequests {
 
 function toResponse(
   replicas: ReplicaManager,
-  topics: readonly TopicAppends[],
+  topics: readonly ProduceTopicEntry[],
   { apiVersion, listenerName }: RequestContext,
 ): Writable<ProduceResponse> {
   let hints: LeaderHints | null = null;

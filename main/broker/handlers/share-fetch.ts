@@ -10,10 +10,10 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { ShareAccessCheck } from '../share-delivery/share-requests.ts';
+import type { ShareTopicAuthorizer } from '../share-delivery/share-requests.ts';
 import type { ShareServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
-import { isLedElsewhere, LeaderHints } from './leader-hints.ts';
+import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
 
 export type ShareFetchDependencies = {
   readonly shares: ShareServices;
@@ -40,7 +40,7 @@ export function createShareFetchHandler({
  * Builds a function that returns the error code for a share group member's access to a topic: an authorization failure,
  * an error injected by a fault, or NONE.
  */
-export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareAccessCheck {
+export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareTopicAuthorizer {
   return (topic) =>
     access === null || access.topic(context, AclOperation.READ, topic)
       ? (context.injectedTopicError?.(topic) ?? ErrorCode.NONE)
@@ -60,7 +60,7 @@ export function addShareLeaderHints<Response extends { readonly responses?: read
   const responses = response.responses?.map((topic) => ({
     ...topic,
     partitions: topic.partitions?.map((row) => {
-      if (!isLedElsewhere(row)) return row;
+      if (!needsLeaderHint(row)) return row;
       const currentLeader = hints.leaderOf(toTopicId(topic.topicId ?? ''), '', row.partitionIndex ?? -1);
       return { ...row, currentLeader };
     }),

@@ -1,7 +1,7 @@
 // ShareGroupDescribe, version 1 (KIP-932). The handler does not check ACLs. If an authorizer is configured, the code in
 // main/broker/access filters the authorized operations afterwards.
 
-import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
+import type { ShareGroupService } from '../coordinators/group/share/share-groups.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -9,18 +9,18 @@ import type {
   ShareGroupDescribeResponse,
 } from '../../wire/protocol/messages/share-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { withGroupOperations } from './authorized-operations.ts';
+import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createShareGroupDescribeHandler(
-  shareGroupsOrError: () => ShareGroups | { readonly errorCode: number },
+  shareGroupsOrError: () => ShareGroupService | { readonly errorCode: number },
 ): Handler<ShareGroupDescribeRequest, Writable<ShareGroupDescribeResponse>> {
   return async (_context, { groupIds, includeAuthorizedOperations }) => {
     const shares = shareGroupsOrError();
     const described = limitRepeatedNames(groupIds).map(async (groupId) => {
       if ('errorCode' in shares) return { groupId, ...shares };
       if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID as number };
-      return withGroupOperations(await shares.describe(groupId), includeAuthorizedOperations);
+      return withAuthorizedGroupOperations(await shares.describe(groupId), includeAuthorizedOperations);
     });
     return { groups: await Promise.all(described) };
   };

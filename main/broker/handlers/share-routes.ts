@@ -3,7 +3,7 @@
 
 import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
-import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
+import type { ShareGroupService } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -57,7 +57,7 @@ export function shareRoutes(dependencies: ShareRoutesDependencies): Route[] {
 /** The routes that the group coordinator serves. */
 function memberRoutes({ groups, image }: ShareRoutesDependencies): Route[] {
   /** Returns the group coordinator's share groups, or the error to respond with if they are unavailable. */
-  const shareGroupsOrError = (): ShareGroups | typeof unsupported | typeof unavailable =>
+  const shareGroupsOrError = (): ShareGroupService | typeof unsupported | typeof unavailable =>
     servesShareGroups(image()) ? (groups.shares ?? unavailable) : unsupported;
   return [
     route(shareGroupHeartbeatApi, onClient, (context, request) => {

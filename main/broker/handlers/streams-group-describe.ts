@@ -9,7 +9,7 @@ import type {
   StreamsGroupDescribeResponse,
 } from '../../wire/protocol/messages/streams-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { withGroupOperations } from './authorized-operations.ts';
+import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
@@ -26,7 +26,7 @@ export function createStreamsGroupDescribeHandler({
     const { streams } = groups;
     if (streams === null) return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     const described = limitRepeatedNames(groupIds).map(async (groupId) =>
-      withGroupOperations(await streams.describe(groupId), includeAuthorizedOperations),
+      withAuthorizedGroupOperations(await streams.describe(groupId), includeAuthorizedOperations),
     );
     return { groups: await Promise.all(described) };
   };

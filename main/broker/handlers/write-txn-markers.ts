@@ -11,7 +11,7 @@ import type {
 } from '../../wire/protocol/messages/write-txn-markers.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
-import type { AppendTarget } from '../replication/appends.ts';
+import type { PartitionAppendRequest } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -62,7 +62,7 @@ async function writeData(
   if (markerPartitions.length === 0) return [];
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const type = typeOf(marker);
-  const targets = markerPartitions.map(({ topic, partitionIndex }): AppendTarget => {
+  const targets = markerPartitions.map(({ topic, partitionIndex }): PartitionAppendRequest => {
     const found = replicas.findByName(topic, partitionIndex);
     // The log writes the offset and leader epoch into the buffer, so each partition needs its own copy.
     const records = buildEndTransactionMarker({

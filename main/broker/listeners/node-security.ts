@@ -25,7 +25,7 @@ export type NodeSecurityOptions = {
  * The SASL and TLS configuration with which a listener accepts connections. A field is null if the listener does not
  * use that protocol.
  */
-export type ServerSecurity = {
+export type ListenerSecurityConfig = {
   readonly authentication: ListenerAuthentication | null;
   readonly tls: ListenerTls | null;
 };
@@ -52,7 +52,7 @@ export class NodeSecurity {
   }
 
   /** Returns the server-side security of a listener. Throws StartupError if its SASL settings are invalid. */
-  of(listener: NodeListener): ServerSecurity {
+  of(listener: NodeListener): ListenerSecurityConfig {
     return {
       authentication: usesSasl(listener) ? createSaslAuthentication({ ...this.#options, listener }) : null,
       tls: this.stores.of(listener)?.server ?? null,

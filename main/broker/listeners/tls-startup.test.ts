@@ -12,7 +12,7 @@ import type { ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { NodeListener } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
-import { createNodeTls } from './tls-startup.ts';
+import { createListenerTlsContexts } from './tls-startup.ts';
 
 const runtime = nodeRuntime();
 let directory: string;
@@ -39,7 +39,7 @@ function start(
   log: string[] = [],
 ): ListenerTls {
   const settings = new BrokerSettings({ 'node.id': '1', ...properties });
-  return createNodeTls(settings, { ...listener, ...changes }, runtime, (text) => log.push(text)).server;
+  return createListenerTlsContexts(settings, { ...listener, ...changes }, runtime, (text) => log.push(text)).server;
 }
 
 function file(name: string, text: string): string {

@@ -15,15 +15,15 @@ type Machine = { readonly disk: Disk; readonly network: Network; readonly clock:
  * The TLS contexts of one listener. `server` accepts connections, and `client` connects to other nodes with the same
  * certificate.
  */
-export type NodeTls = { readonly server: ListenerTls; readonly client: ClientTlsContext };
+export type ListenerTlsContexts = { readonly server: ListenerTls; readonly client: ClientTlsContext };
 
 /** Builds a listener's TLS contexts. Throws StartupError if the TLS settings are invalid. */
-export function createNodeTls(
+export function createListenerTlsContexts(
   settings: SettingSource,
   listener: NodeListener,
   { disk, network, clock }: Machine,
   log: (text: string) => void,
-): NodeTls {
+): ListenerTlsContexts {
   const reader = new ListenerSettingReader(settings, listener, disk);
   const tlsSettings = readTlsSettings(reader);
   const principalOf = createCertificatePrincipalMapper(mappingOf(reader));

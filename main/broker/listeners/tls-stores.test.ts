@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
-import { createAuthority, issueCertificate, type Certificate } from '../../cluster/security/certificates.ts';
+import { createAuthority, issueCertificate, type CertificateWithKey } from '../../cluster/security/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { resolveListeners } from './listener-config.ts';
@@ -49,7 +49,7 @@ function stores(own: Record<string, string> = {}): TlsStores {
   });
 }
 
-function file(name: string, { privateKey, certificate }: Certificate): string {
+function file(name: string, { privateKey, certificate }: CertificateWithKey): string {
   const path = join(directory, name);
   writeFileSync(path, privateKey + certificate);
   return path;
@@ -59,7 +59,7 @@ async function renewed(
   subject: string,
   names: readonly string[] = hosts,
   authority = certificates.authority,
-): Promise<Certificate> {
+): Promise<CertificateWithKey> {
   const now = Date.now();
   return issueCertificate(authority, { subject, hosts: names, startsMs: now - dayMs, endsMs: now + 90 * dayMs });
 }

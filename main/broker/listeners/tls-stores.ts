@@ -16,7 +16,7 @@ import {
   type SettingSource,
 } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
-import { createNodeTls, type NodeTls } from './tls-startup.ts';
+import { createListenerTlsContexts, type ListenerTlsContexts } from './tls-startup.ts';
 
 export type TlsStoresOptions = {
   readonly settings: BrokerSettings;
@@ -30,7 +30,7 @@ type DynamicConfigs = ReadonlyMap<string, string>;
 
 export class TlsStores {
   readonly #options: TlsStoresOptions;
-  readonly #stores = new Map<NodeListener, NodeTls>();
+  readonly #stores = new Map<NodeListener, ListenerTlsContexts>();
 
   /** Throws StartupError if a listener's TLS settings are invalid. */
   constructor(options: TlsStoresOptions) {
@@ -42,7 +42,7 @@ export class TlsStores {
   }
 
   /** Returns the listener's current TLS contexts, or null if it does not use TLS. */
-  of(listener: NodeListener): NodeTls | null {
+  of(listener: NodeListener): ListenerTlsContexts | null {
     return this.#stores.get(listener) ?? null;
   }
 
@@ -83,9 +83,9 @@ export class TlsStores {
     return [...this.#stores].map(([listener, { server }]) => [listener, server.context]);
   }
 
-  #read(listener: NodeListener, settings: SettingSource): NodeTls {
+  #read(listener: NodeListener, settings: SettingSource): ListenerTlsContexts {
     const { runtime, log } = this.#options;
-    return createNodeTls(settings, listener, runtime, log);
+    return createListenerTlsContexts(settings, listener, runtime, log);
   }
 
   /**

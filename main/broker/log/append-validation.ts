@@ -14,7 +14,7 @@ import { LogError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type { AppendAsLeaderOptions, AppendResult } from './log-types.ts';
 import type { BatchMetadata } from './producer-entry.ts';
 
-export type AppendContext = {
+export type AppendValidationContext = {
   readonly name: string;
   readonly config: LogConfig;
   readonly logEndOffset: Offset;
@@ -27,7 +27,7 @@ export type AppendContext = {
 export function validateAsLeader(
   records: Buffer,
   options: AppendAsLeaderOptions,
-  context: AppendContext,
+  context: AppendValidationContext,
 ): ValidatedAppend {
   const { config } = context;
   return accepted(
@@ -53,7 +53,7 @@ export function validateAsLeader(
 export function validateAsFollower(
   records: Buffer,
   leaderEpoch: LeaderEpoch | null,
-  context: AppendContext,
+  context: AppendValidationContext,
 ): ValidatedAppend {
   const usable = leaderEpoch === null ? records : upToEpoch(records, leaderEpoch);
   const settings = { topicPartition: context.name, segmentBytesMax: context.config.segmentBytes };
@@ -109,7 +109,7 @@ function accepted(validation: AppendValidationResult): ValidatedAppend {
   throw new LogError(validation.errorCode, validation.message, validation.recordErrors);
 }
 
-function checkStartsAtOrAfterLogEnd(validated: ValidatedAppend, { name, logEndOffset }: AppendContext): void {
+function checkStartsAtOrAfterLogEnd(validated: ValidatedAppend, { name, logEndOffset }: AppendValidationContext): void {
   const first = validated.firstOffset >= 0 ? validated.firstOffset : validated.lastOffsetOfFirstBatch;
   if (first >= logEndOffset) return;
   throw new UnexpectedAppendOffsetError(

@@ -11,7 +11,7 @@
 
 import type { Offset } from '../../core/ids.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
-import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
+import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import { corruptRecord } from '../../wire/records/errors.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -28,7 +28,7 @@ import type { Segment } from './segment.ts';
  * A running compaction pass. The generator yields either the number of bytes read and written since the last yield, or
  * a promise that the caller must await before resuming the generator.
  */
-export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
+export type CompactionPassGenerator = Generator<number | Promise<void>, number | null, undefined>;
 
 /** The approximate number of bytes that a compaction pass reads between two yields of its generator. */
 const pieceBytes = 256 * 1024;
@@ -55,7 +55,7 @@ export type CleanableLog = {
 };
 
 /** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
-export function* compactLog(log: CleanableLog, range: CleaningRange): CleaningPass {
+export function* compactLog(log: CleanableLog, range: CleaningRange): CompactionPassGenerator {
   const map = new OffsetMap();
   yield* buildMap(log, range, map);
   if (log.isStale()) return null;
@@ -123,7 +123,7 @@ function mapBatch(
   start: number,
 ): boolean {
   if (transactions.canDiscard(batch) || batch.isControl || batch.isLegacy) return true;
-  if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
+  if (!isCompressionReady(batch.compression)) throw new CodecNotLoadedError(batch.compression);
   const cursor = new RecordCursor(batch);
   while (cursor.next()) {
     const key = cursor.offset < start ? null : cursor.key();
@@ -193,7 +193,7 @@ class CleanerFilter implements RecordFilter {
   }
 
   decide(batch: RecordBatch): BatchCompactionDecision {
-    if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
+    if (!isCompressionReady(batch.compression)) throw new CodecNotLoadedError(batch.compression);
     const canDiscard = this.#cleaning.transactionTracker.canDiscard(batch);
     const horizonMs = batch.deleteHorizonMs;
     this.#discardsRecords = canDiscard && (!batch.isControl || (horizonMs !== null && horizonMs <= this.nowMs));

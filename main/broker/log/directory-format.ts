@@ -8,7 +8,7 @@ import { joinPath } from './segment-names.ts';
 /** The file in which `kafka-storage format` stores the initial metadata records for the first active controller. */
 export const bootstrapCheckpointName = 'bootstrap.checkpoint';
 
-export type FormatOptions = MetaProperties & {
+export type FormatLogDirectoryOptions = MetaProperties & {
   readonly disk: Disk;
   /** The clock for the date comment in meta.properties. */
   readonly clock?: Clock;
@@ -18,7 +18,7 @@ export type FormatOptions = MetaProperties & {
 };
 
 /** Writes meta.properties (and bootstrap.checkpoint) into a new directory, as `kafka-storage format` does. */
-export function formatLogDirectory(options: FormatOptions): void {
+export function formatLogDirectory(options: FormatLogDirectoryOptions): void {
   const { disk, path } = options;
   if (!disk.isDirectory(path)) disk.makeDirectory(path);
   const existing = readMetaProperties(disk, path);

@@ -4,8 +4,8 @@
 
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
-import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
-import type { CleaningPass } from './cleaning.ts';
+import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
+import type { CompactionPassGenerator } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -32,7 +32,7 @@ export const cleanerDefaults: CleanerSettings = {
 
 type RunningPass = {
   readonly log: PartitionLog;
-  readonly steps: CleaningPass;
+  readonly steps: CompactionPassGenerator;
   /** The state of the compaction pass: `ready` to continue, `waiting` for a disk sync, or the failure of that sync. */
   state: 'ready' | 'waiting' | { readonly failure: unknown };
 };
@@ -128,7 +128,7 @@ export class LogCleaner {
       }
     } catch (error) {
       this.#work = null;
-      if (error instanceof CodecNotLoaded) {
+      if (error instanceof CodecNotLoadedError) {
         // Load the missing compression codec, so that the compaction pass can be retried. If the codec cannot be
         // loaded, mark the log as uncleanable.
         prepareCompression(error.codec).catch(() => this.#uncleanable.add(log.name));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Disk } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { OffsetCheckpoint, type CheckpointedLog } from './offset-checkpoint.ts';
+import { OffsetCheckpoint, type CheckpointEntryKey } from './offset-checkpoint.ts';
 
 const node = 1;
 const path = '/data/recovery-point-offset-checkpoint';
@@ -10,7 +10,7 @@ function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(node);
   disk.makeDirectory('/data');
-  const lines: (CheckpointedLog & { offset: number })[] = [];
+  const lines: (CheckpointEntryKey & { offset: number })[] = [];
   const checkpoint = new OffsetCheckpoint({
     disk,
     directory: '/data',

@@ -11,7 +11,7 @@ import { DamagedCheckpointError, formatOffsetCheckpoint, readOffsetCheckpoint } 
 import { joinPath } from './segment-names.ts';
 
 /** Identifies a log in a checkpoint file. `name` has the form `topic-3`. */
-export type CheckpointedLog = { readonly name: string; readonly topic: string; readonly partition: number };
+export type CheckpointEntryKey = { readonly name: string; readonly topic: string; readonly partition: number };
 
 type OffsetCheckpointOptions<Log> = {
   readonly disk: Disk;
@@ -25,7 +25,7 @@ type OffsetCheckpointOptions<Log> = {
 /** The entries of the file, as parallel arrays. */
 type Lines<Log> = { readonly logs: readonly Log[]; readonly offsets: readonly number[] };
 
-export class OffsetCheckpoint<Log extends CheckpointedLog> {
+export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   readonly #options: OffsetCheckpointOptions<Log>;
   readonly #path: string;
   /** The entries last written, or null if the file's contents are unknown. */
@@ -137,7 +137,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
   }
 }
 
-function compose({ logs, offsets }: Lines<CheckpointedLog>): {
+function compose({ logs, offsets }: Lines<CheckpointEntryKey>): {
   readonly text: string;
   readonly named: ReadonlySet<string>;
 } {

@@ -40,7 +40,7 @@ type MetadataFileName = (typeof metadataFileNames)[number];
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
-export type FailureListener = { noteFailure(error: unknown): void };
+export type BackgroundErrorListener = { noteFailure(error: unknown): void };
 
 type Removal = { readonly paths: readonly string[]; readonly dueMs: number };
 
@@ -51,7 +51,7 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #disk: Disk;
   readonly #deferredWrites: DeferredWriteQueue;
   readonly #topicIds: TopicIdFile | null;
-  readonly #owner: FailureListener;
+  readonly #owner: BackgroundErrorListener;
   /**
    * A counter that increases with each change to this directory. A background sync uses it to detect changes that were
    * made while the sync ran.
@@ -82,7 +82,7 @@ export class PartitionDirectory implements DeferredWriter {
   /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
   #preexistingFiles: readonly MetadataFileName[] = none;
 
-  constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: FailureListener) {
+  constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: BackgroundErrorListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
     const { disk } = pool;
     this.#disk = disk;

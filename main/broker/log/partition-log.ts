@@ -36,7 +36,7 @@ import {
   validateAsFollower,
   validateAsLeader,
 } from './append-validation.ts';
-import { compactLog, type CleanableLog, type CleaningPass } from './cleaning.ts';
+import { compactLog, type CleanableLog, type CompactionPassGenerator } from './cleaning.ts';
 import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
@@ -57,9 +57,9 @@ import type {
   TimestampQuery,
   VerificationGuard,
 } from './log-types.ts';
-import { PartitionDirectory, type FailureListener } from './partition-directory.ts';
+import { PartitionDirectory, type BackgroundErrorListener } from './partition-directory.ts';
 import type { BatchMetadata, BatchOrigin } from './producer-entry.ts';
-import { checkNotFenced, validateProducerBatches, type ProducerChanges } from './producer-checks.ts';
+import { checkNotFenced, validateProducerBatches, type ProducerStateChanges } from './producer-checks.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { loadLog, rebuildProducerState, reportRecovery } from './recovery.ts';
 import { countDeletableSegments } from './retention.ts';
@@ -70,7 +70,7 @@ import { findOffsetForTimestamp } from './timestamp-search.ts';
 
 type ProducerOptions = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
-export class PartitionLog implements FailureListener {
+export class PartitionLog implements BackgroundErrorListener {
   static open(options: PartitionLogOptions): PartitionLog {
     return new PartitionLog(options);
   }
@@ -501,7 +501,7 @@ export class PartitionLog implements FailureListener {
    * Starts a compaction pass. When finished, the generator returns the offset up to which the log is compacted, or null
    * if the pass was abandoned.
    */
-  clean(range: CleaningRange, nowMs: number): CleaningPass {
+  clean(range: CleaningRange, nowMs: number): CompactionPassGenerator {
     const removals = this.#durability.removalCount;
     const log: CleanableLog = {
       segments: [...this.#segments.all],
@@ -647,7 +647,7 @@ export class PartitionLog implements FailureListener {
    * Assigns the leader epoch, rolls the segment if needed and validates the producer state, in the same order as Kafka.
    * An append that fails producer validation may therefore leave a new, empty segment.
    */
-  #prepare(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): ProducerChanges {
+  #prepare(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): ProducerStateChanges {
     const { records, lastOffset } = validated;
     forEachBatch(records, (batch) => this.#noteEpoch(batch));
     if (this.#segments.active.shouldRoll(records.length, lastOffset, validated.maxTimestamp, this.#config)) {
@@ -672,7 +672,7 @@ export class PartitionLog implements FailureListener {
    * Writes validated batches to the active segment, and only then updates the tail cache, the log end offset and the
    * producer state. If the write fails, none of these refers to the missing batches.
    */
-  #write(validated: ValidatedAppend, changes: ProducerChanges, isFollowing: boolean): void {
+  #write(validated: ValidatedAppend, changes: ProducerStateChanges, isFollowing: boolean): void {
     const { records, lastOffset } = validated;
     const segment = this.#segments.active;
     segment.append(records, lastOffset);

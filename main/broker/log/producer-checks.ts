@@ -15,7 +15,7 @@ import {
 } from './producer-entry.ts';
 import type { ProducerState } from './producer-state.ts';
 
-export type ProducerChanges = {
+export type ProducerStateChanges = {
   readonly appends: readonly ProducerAppendValidator[];
   readonly completed: readonly CompletedTransaction[];
   /**
@@ -35,14 +35,14 @@ export type ValidateProducerBatchesOptions = {
   readonly guard: VerificationGuard | null;
 };
 
-const noChanges: ProducerChanges = { appends: [], completed: [], verified: [], duplicate: null };
+const noChanges: ProducerStateChanges = { appends: [], completed: [], verified: [], duplicate: null };
 
 /** Returns the changes to the producer state. Throws LogError if a batch must be rejected. */
 export function validateProducerBatches(
   state: ProducerState,
   records: Buffer,
   options: ValidateProducerBatchesOptions,
-): ProducerChanges {
+): ProducerStateChanges {
   let appends: Map<number, ProducerAppendValidator> | null = null;
   const completed: CompletedTransaction[] = [];
   const verified: number[] = [];

@@ -40,7 +40,7 @@ export type RecoveryOptions = Pick<
 > & { readonly environment: SegmentEnvironment };
 
 /** The state that is known before recovery starts, including the epochs loaded from leader-epoch-checkpoint. */
-export type PreloadedLogState = {
+export type LogStateBeforeRecovery = {
   /** The partition's name, for error messages. */
   readonly name: string;
   readonly epochs: LeaderEpochs;
@@ -62,7 +62,7 @@ export type LoadedLog = {
   readonly findings: string[];
 };
 
-export function loadLog(options: RecoveryOptions, found: PreloadedLogState): LoadedLog {
+export function loadLog(options: RecoveryOptions, found: LogStateBeforeRecovery): LoadedLog {
   return new Recovery(options, found).load();
 }
 
@@ -78,7 +78,7 @@ export function reportRecovery(
 
 class Recovery {
   readonly #options: RecoveryOptions;
-  readonly #preloaded: PreloadedLogState;
+  readonly #preloaded: LogStateBeforeRecovery;
   /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
   readonly #marks: UnsyncedChangeMarkers;
@@ -95,7 +95,7 @@ class Recovery {
    */
   #producers: ProducerSnapshots | null = null;
 
-  constructor(options: RecoveryOptions, found: PreloadedLogState) {
+  constructor(options: RecoveryOptions, found: LogStateBeforeRecovery) {
     this.#options = options;
     this.#preloaded = found;
     this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());

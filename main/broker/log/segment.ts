@@ -10,7 +10,7 @@ import { assert } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import {
   forEachBatch,
-  headerUpToMagicBytes,
+  batchHeaderThroughMagicBytes,
   RecordBatch,
   recordBatchOverheadBytes,
 } from '../../wire/records/record-batch.ts';
@@ -240,7 +240,7 @@ export class Segment {
       chunk = readFileRange(this.log.get(), found.position, bytes);
       start = 0;
     }
-    return chunk.subarray(start, endOfBatches(chunk, start, limitOffset, maxBytes, minOneBatch));
+    return chunk.subarray(start, findReadEndPosition(chunk, start, limitOffset, maxBytes, minOneBatch));
   }
 
   /** The offset after the last complete batch. */
@@ -582,7 +582,7 @@ function positionOf(chunk: Buffer, offset: number): number | null {
  * The position in `chunk` at which a read from `start` must end. The read covers only complete, well-formed batches
  * below `limitOffset`, up to `maxBytes` in total. With `minOneBatch`, the first batch may be larger.
  */
-export function endOfBatches(
+export function findReadEndPosition(
   chunk: Buffer,
   start: number,
   limitOffset: number,
@@ -592,7 +592,7 @@ export function endOfBatches(
   const batch = new RecordBatch(chunk);
   let end = start;
   let previousOffset = -1;
-  while (chunk.length - end >= headerUpToMagicBytes) {
+  while (chunk.length - end >= batchHeaderThroughMagicBytes) {
     const isComplete = isHeaderPlausible(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
     if (!isComplete) return end;
     const { sizeInBytes, lastOffset } = batch;
@@ -616,7 +616,7 @@ function isIndexedBatch(
   const header = new RecordBatch(
     readFileRange(file, position, Math.min(recordBatchOverheadBytes, sizeBytes - position)),
   );
-  if (header.buffer.length < headerUpToMagicBytes || !isHeaderPlausible(header)) return false;
+  if (header.buffer.length < batchHeaderThroughMagicBytes || !isHeaderPlausible(header)) return false;
   if (!header.isLegacy && header.buffer.length < recordBatchOverheadBytes) return false;
   const { lastOffset } = header;
   return lastOffset >= baseOffset && lastOffset <= offset && position + header.sizeInBytes <= sizeBytes;

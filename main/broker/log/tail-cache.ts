@@ -8,7 +8,7 @@
 import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { binarySearchBoundary } from './index-file.ts';
-import { endOfBatches } from './segment.ts';
+import { findReadEndPosition } from './segment.ts';
 
 /**
  * The default cache size per node. The same bytes are in the page cache, so this cache only saves copies and system
@@ -177,7 +177,7 @@ export class LogTailCache {
       const isWhole = entry.nextOffset <= limitOffset && entry.records.length - from <= room;
       const to = isWhole
         ? entry.records.length
-        : endOfBatches(entry.records, from, limitOffset, room, minOneBatch && bytes === 0);
+        : findReadEndPosition(entry.records, from, limitOffset, room, minOneBatch && bytes === 0);
       if (to > from)
         into.push(from === 0 && to === entry.records.length ? entry.records : entry.records.subarray(from, to));
       bytes += to - from;

@@ -13,9 +13,9 @@ export const noLeader = -1;
 /** The special leader id that means "no change" in a PartitionChangeRecord. */
 export const leaderUnchanged = -2;
 /** The reserved directory ids (KIP-858). */
-export const directoryUnassigned = 'AAAAAAAAAAAAAAAAAAAAAA';
-export const directoryLost = 'AAAAAAAAAAAAAAAAAAAAAQ';
-export const directoryMigrating = 'AAAAAAAAAAAAAAAAAAAAAg';
+export const unassignedDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAA';
+export const lostDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAQ';
+export const migratingDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAg';
 
 /** 0 means recovered. 1 means that the leader was elected uncleanly and is still recovering (KIP-704). */
 export type LeaderRecoveryState = 0 | 1;
@@ -72,7 +72,7 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
     directories: sharedDirectories(
       record.directories.length === record.replicas.length
         ? record.directories
-        : record.replicas.map(() => directoryMigrating),
+        : record.replicas.map(() => migratingDirectoryId),
     ),
     inSyncReplicas: listOf(record.isr),
     eligibleLeaderReplicas: listOf(record.eligibleLeaderReplicas),
@@ -121,14 +121,14 @@ function mergedDirectories(before: PartitionRegistration, change: PartitionChang
   // The record changes the replicas without listing their directories, so keep the directory of each replica that
   // remains.
   return sharedDirectories(
-    change.replicas.map((replica) => replicaDirectoryId(before, replica) ?? directoryUnassigned),
+    change.replicas.map((replica) => replicaDirectoryId(before, replica) ?? unassignedDirectoryId),
   );
 }
 
 /** The log directory id of the broker's replica, or null if the broker has no replica. */
 export function replicaDirectoryId(partition: PartitionRegistration, brokerId: number): string | null {
   const index = partition.replicas.indexOf(brokerId);
-  return index < 0 ? null : (partition.directories[index] ?? directoryUnassigned);
+  return index < 0 ? null : (partition.directories[index] ?? unassignedDirectoryId);
 }
 
 /**
@@ -136,8 +136,8 @@ export function replicaDirectoryId(partition: PartitionRegistration, brokerId: n
  * directory is assumed to be online if it is not assigned yet or the broker lists no directories.
  */
 export function isDirectoryOnline(directory: string, online: readonly string[]): boolean {
-  if (directory === directoryLost) return false;
-  if (directory === directoryUnassigned || directory === directoryMigrating) return true;
+  if (directory === lostDirectoryId) return false;
+  if (directory === unassignedDirectoryId || directory === migratingDirectoryId) return true;
   return online.length === 0 || online.includes(directory);
 }
 

@@ -2,13 +2,13 @@
 // jmx_exporter produces with its example rules for Kafka (examples/kafka-kraft-3_0_0.yml). Names are lower case, and
 // `PerSec` meters end in `_total`. MBean keys, such as `topic`, become labels.
 
-export type SampleType = 'counter' | 'gauge';
+export type PrometheusMetricType = 'counter' | 'gauge';
 
 export type MetricLabels = Readonly<Record<string, string>>;
 
-export type SampleFamily = {
+export type PrometheusMetricFamily = {
   readonly name: string;
-  readonly type: SampleType;
+  readonly type: PrometheusMetricType;
   /** The Prometheus help text. For an MBean metric, it names the MBean and the attribute. */
   readonly help: string;
   readonly samples: { readonly labels: MetricLabels; readonly value: number }[];
@@ -28,15 +28,15 @@ export const histogramQuantiles: readonly (readonly [label: string, quantile: nu
 export type MBeanDomainAndType = readonly [domain: string, type: string];
 
 export class MBeanSampleCollector {
-  readonly #families = new Map<string, SampleFamily>();
+  readonly #families = new Map<string, PrometheusMetricFamily>();
   /**
    * The sample families by their original name, before it is converted to a Prometheus name. This cache avoids
    * repeating the conversion for each of thousands of partitions.
    */
-  readonly #byRawName = new Map<string, SampleFamily>();
+  readonly #byRawName = new Map<string, PrometheusMetricFamily>();
 
   /** The families, in the order in which they were first added. */
-  get families(): Iterable<SampleFamily> {
+  get families(): Iterable<PrometheusMetricFamily> {
     return this.#families.values();
   }
 
@@ -83,16 +83,16 @@ export class MBeanSampleCollector {
   }
 
   /** Adds a sample that has no MBean. It is dropped if its name is already used with a different type. */
-  other(type: SampleType, name: string, help: string, value: number, labels: MetricLabels = {}): void {
+  other(type: PrometheusMetricType, name: string, help: string, value: number, labels: MetricLabels = {}): void {
     this.#add(type, name, () => help, labels, value);
   }
 
-  #add(type: SampleType, rawName: string, help: () => string, labels: MetricLabels, value: number): void {
+  #add(type: PrometheusMetricType, rawName: string, help: () => string, labels: MetricLabels, value: number): void {
     const family = this.#byRawName.get(rawName) ?? this.#familyOf(type, rawName, help);
     if (family.type === type) family.samples.push({ labels, value });
   }
 
-  #familyOf(type: SampleType, rawName: string, help: () => string): SampleFamily {
+  #familyOf(type: PrometheusMetricType, rawName: string, help: () => string): PrometheusMetricFamily {
     const name = rawName.toLowerCase().replace(/[^a-z0-9_]/g, '_');
     const family = this.#families.get(name) ?? { name, type, help: help(), samples: [] };
     this.#families.set(name, family);

@@ -1,7 +1,7 @@
 // Scrapes `/metrics` from simulated brokers and compares the values with client activity.
 
 import { describe, expect, it } from 'vitest';
-import { parsePrometheusText, type ParsedFamily } from '../../../tests/support/prometheus-text.ts';
+import { parsePrometheusText, type ParsedMetricFamily } from '../../../tests/support/prometheus-text.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
@@ -13,7 +13,7 @@ import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 import { MBeanSampleCollector } from './mbean-readings.ts';
 import { formatPrometheusText } from './prometheus-text.ts';
 
-type Families = ReadonlyMap<string, ParsedFamily>;
+type Families = ReadonlyMap<string, ParsedMetricFamily>;
 
 async function metricsOf(cluster: SimulatedCluster, id: number): Promise<Families> {
   const [head = '', body = ''] = (await cluster.scrape(id)).split('\r\n\r\n');

@@ -1,6 +1,6 @@
 // Formats samples in the Prometheus text exposition format, version 0.0.4.
 
-import type { MetricLabels, SampleFamily } from './mbean-readings.ts';
+import type { MetricLabels, PrometheusMetricFamily } from './mbean-readings.ts';
 
 export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
@@ -9,7 +9,7 @@ const samplesPerStep = 256;
  * Appends the formatted samples to `into`. The generator yields after each chunk, so that the caller can let other work
  * run.
  */
-export function* formatPrometheusText(families: Iterable<SampleFamily>, into: string[]): Generator<void> {
+export function* formatPrometheusText(families: Iterable<PrometheusMetricFamily>, into: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {
     into.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);
     for (let start = 0; start < samples.length; start += samplesPerStep) {

@@ -5,7 +5,7 @@ import { computeLatencyQuantiles } from '../../wire/net/latency-histogram.ts';
 import { findApi } from '../../wire/protocol/api-keys.ts';
 import type { ApiCounters, ServerCounters } from '../../wire/net/server-counters.ts';
 import type { ProcessUsage } from '../../runtime/runtime.ts';
-import type { LifecyclePhase } from '../registration/lifecycle.ts';
+import type { BrokerLifecyclePhase } from '../registration/lifecycle.ts';
 import { histogramQuantiles, type MBeanDomainAndType, type MBeanSampleCollector } from './mbean-readings.ts';
 
 const requestMetrics: MBeanDomainAndType = ['kafka.network', 'RequestMetrics'];
@@ -14,7 +14,7 @@ const kafkaServer: MBeanDomainAndType = ['kafka.server', 'KafkaServer'];
 
 export type ServerMetricSources = {
   readonly servers: readonly (readonly [listener: string, counters: ServerCounters])[];
-  readonly phase: LifecyclePhase;
+  readonly phase: BrokerLifecyclePhase;
   readonly usage: ProcessUsage;
   readonly monotonicMs: number;
 };
@@ -73,7 +73,7 @@ function readApi(
 }
 
 /** Maps the broker's lifecycle phase to the numeric value of Kafka's BrokerState. */
-function brokerState(phase: LifecyclePhase): number {
+function brokerState(phase: BrokerLifecyclePhase): number {
   switch (phase) {
     case 'starting':
       return 1;

@@ -44,7 +44,7 @@ const waitMsMax = 2000;
  */
 const announcedChange = 1.25;
 
-export type TimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
+export type QuorumTimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
 
 export class AdaptiveTimeouts implements QuorumTimeouts {
   readonly firstElectionTimeoutMs?: number;
@@ -94,7 +94,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
    * Records the duration of a disk sync. Returns the new fetch timeout and its causes if the change is large enough to
    * report, otherwise null.
    */
-  noteSync(tookMs: number): TimeoutChange | null {
+  noteSync(tookMs: number): QuorumTimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
     if (this.#recent.length > syncsRemembered) this.#recent.shift();
     this.#syncMs = Math.max(...this.#recent);
@@ -105,7 +105,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
    * Records that a message or timer was handled `ms` late. Returns the new fetch timeout and its causes if the change
    * is large enough to report, otherwise null.
    */
-  noteSchedulingDelay(ms: number, nowMs: number): TimeoutChange | null {
+  noteSchedulingDelay(ms: number, nowMs: number): QuorumTimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;
     this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - waitsRememberedMs);
@@ -114,7 +114,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     return this.#changeToReport();
   }
 
-  #changeToReport(): TimeoutChange | null {
+  #changeToReport(): QuorumTimeoutChange | null {
     const { fetchTimeoutMs } = this;
     const change = fetchTimeoutMs / this.#announcedMs;
     const isRestored = fetchTimeoutMs === this.#configured.fetchTimeoutMs && change !== 1;

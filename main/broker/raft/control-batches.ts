@@ -22,7 +22,7 @@ export type ControlBatchHeaderFields = {
 };
 
 /** A kraft.version and its voter set, as recorded in the log from kraft.version 1 on. */
-export type DynamicVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
+export type KraftVersionAndVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
 
 function keyOf(type: ControlRecordType): Buffer {
   const version = Buffer.from([0, 0]);
@@ -50,7 +50,7 @@ export type LeaderChange = {
 export function buildLeaderChangeBatch(
   headerFields: ControlBatchHeaderFields,
   change: LeaderChange,
-  dynamicVoters: DynamicVoters | null,
+  dynamicVoters: KraftVersionAndVoters | null,
 ): Buffer {
   // Write the LeaderChangeMessage at version 0, as Kafka does, although version 1 is defined.
   const value = leaderChangeMessage.encodeToBuffer(0, {
@@ -68,11 +68,14 @@ export function buildVotersBatch(headerFields: ControlBatchHeaderFields, voters:
 }
 
 /** Builds the batch that records a kraft.version upgrade together with the voter set. */
-export function buildKraftUpgradeBatch(headerFields: ControlBatchHeaderFields, dynamicVoters: DynamicVoters): Buffer {
+export function buildKraftUpgradeBatch(
+  headerFields: ControlBatchHeaderFields,
+  dynamicVoters: KraftVersionAndVoters,
+): Buffer {
   return controlBatch(headerFields, voterRows(dynamicVoters));
 }
 
-function voterRows(dynamicVoters: DynamicVoters | null): ControlRow[] {
+function voterRows(dynamicVoters: KraftVersionAndVoters | null): ControlRow[] {
   if (dynamicVoters === null) return [];
   const { kraftVersion, voters } = dynamicVoters;
   const value = kraftVersionRecord.encodeToBuffer(0, { version: 0, kRaftVersion: kraftVersion });
@@ -86,7 +89,7 @@ function votersRow(voters: VotersRecord): ControlRow {
 export function buildSnapshotHeaderBatch(
   headerFields: ControlBatchHeaderFields,
   lastContainedLogTimestamp: number,
-  dynamicVoters: DynamicVoters | null,
+  dynamicVoters: KraftVersionAndVoters | null,
 ): Buffer {
   const header = snapshotHeaderRecord.encodeToBuffer(0, { version: 0, lastContainedLogTimestamp });
   return controlBatch(headerFields, [

@@ -22,9 +22,9 @@ import type {
   QuorumVoteRequest,
 } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
-import { Prospective, type Candidate } from './roles/nominee.ts';
-import type { Resigned } from './roles/resigned.ts';
-import { Unattached } from './roles/unattached.ts';
+import { ProspectiveRole, type CandidateRole } from './roles/nominee.ts';
+import type { ResignedRole } from './roles/resigned.ts';
+import { UnattachedRole } from './roles/unattached.ts';
 
 /** An identical vote response within this interval is not journaled again. */
 const journalRepeatMs = 1000;
@@ -34,7 +34,7 @@ export class ElectionHandler {
   /**
    * The voters whose Vote request is already in the journal for the current election. Retries are not journaled again.
    */
-  #journaledRequests: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
+  #journaledRequests: { readonly role: ProspectiveRole | CandidateRole; readonly voters: Set<number> } | null = null;
   /** The last vote response journaled for each candidate. */
   readonly #journaledResponses = new Map<number, { readonly text: string; readonly atMs: number }>();
 
@@ -84,10 +84,10 @@ export class ElectionHandler {
     this.#core.vote = { epoch: role.epoch, directory: candidateDirectory };
     assert(role.votedFor === null, `a second vote in epoch ${role.epoch}`);
     if (role.name === 'unattached') {
-      this.#core.role = new Unattached(role.epoch, role.leader, candidate, role.electionDeadlineMs);
+      this.#core.role = new UnattachedRole(role.epoch, role.leader, candidate, role.electionDeadlineMs);
     } else if (role.name === 'prospective') {
       const { epoch, leader, electionDeadlineMs, tally } = role;
-      this.#core.role = new Prospective(epoch, leader, candidate, electionDeadlineMs, tally);
+      this.#core.role = new ProspectiveRole(epoch, leader, candidate, electionDeadlineMs, tally);
     } else assert(false, `a node in role ${role.name} cannot grant a vote`);
     // The vote is not persisted here. `QuorumCore.emit` persists it before the response is sent, so that a crash cannot
     // make this node vote twice in the epoch.
@@ -207,7 +207,7 @@ export class ElectionHandler {
    * Sends a Vote request to each voter that has not granted one. A rejected pre-vote is retried after a delay, but a
    * rejected vote is final for the epoch.
    */
-  requestVotes(role: Prospective | Candidate): void {
+  requestVotes(role: ProspectiveRole | CandidateRole): void {
     // Do not request votes while the log is being flushed. A Vote request advertises the log end offset, and the
     // records before that offset must survive a crash.
     if (this.#core.isFlushing) return;
@@ -233,7 +233,7 @@ export class ElectionHandler {
     }
   }
 
-  #isFirstRequest(role: Prospective | Candidate, voter: number): boolean {
+  #isFirstRequest(role: ProspectiveRole | CandidateRole, voter: number): boolean {
     if (this.#journaledRequests?.role !== role) this.#journaledRequests = { role, voters: new Set() };
     if (this.#journaledRequests.voters.has(voter)) return false;
     this.#journaledRequests.voters.add(voter);
@@ -254,7 +254,7 @@ export class ElectionHandler {
     this.#core.wakeAt(this.#core.nowMs + this.#core.timeouts.fetchTimeoutMs / 2);
   }
 
-  sendEndEpoch(role: Resigned, voter: number): void {
+  sendEndEpoch(role: ResignedRole, voter: number): void {
     const { epoch, preferredCandidates } = role;
     this.#core.send(voter, { api: 'endQuorumEpoch', epoch, leader: this.#core.self, preferredCandidates });
   }

@@ -13,7 +13,7 @@ import { assert, present } from '../../core/assert.ts';
 import type { VoterChangeHandler } from './voter-changes.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { QuorumCore } from './quorum-core.ts';
-import type { QuorumFetchResponse, QuorumFetchRequest, QuorumSnapshotResponse } from './quorum-types.ts';
+import type { QuorumFetchResponse, QuorumFetchRequest, QuorumFetchSnapshotResponse } from './quorum-types.ts';
 import type { Follower } from './roles/follower.ts';
 
 /** The maximum wait time of a follower's Fetch request, as in Kafka's MAX_FETCH_WAIT_MS. */
@@ -82,7 +82,7 @@ export class FollowerReplication {
    * Stores one snapshot chunk. The log is replaced only after the last chunk, so a failed download leaves it unchanged.
    * A snapshot holds only committed records, so installing it also advances the high watermark.
    */
-  onFetchSnapshotResponse(from: number, response: QuorumSnapshotResponse): void {
+  onFetchSnapshotResponse(from: number, response: QuorumFetchSnapshotResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
     const fetching = role.fetchingSnapshot;

@@ -4,7 +4,7 @@
 // The upgrade writes each voter's directory id and endpoints to the log. It is therefore allowed only after every voter
 // has sent the leader an UpdateRaftVoter request with those details and with support for the new version.
 
-import type { VotersView } from './quorum-types.ts';
+import type { VoterHistoryView } from './quorum-types.ts';
 import type { QuorumRole } from './roles/role.ts';
 import type { VoterSet } from './voter-set.ts';
 
@@ -17,7 +17,7 @@ export type KraftUpgradeValidation =
 /** Validates an upgrade to `version`. The highest existing kraft.version is 1. */
 export function validateKraftUpgrade(
   role: QuorumRole & { name: 'leader' },
-  view: VotersView,
+  view: VoterHistoryView,
   version: number,
 ): KraftUpgradeValidation {
   const { kraftVersion } = view;

@@ -14,7 +14,7 @@ import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { VoterChangeHandler } from './voter-changes.ts';
 import type { QuorumCore } from './quorum-core.ts';
-import type { QuorumFetchRequest, QuorumSnapshotRequest, RaftError, ReplyToken } from './quorum-types.ts';
+import type { QuorumFetchRequest, QuorumFetchSnapshotRequest, RaftError, ReplyToken } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 
 /** The maximum number of parked fetches. Further fetches get an immediate response. */
@@ -117,7 +117,7 @@ export class LeaderReplication {
    * Serves a snapshot chunk. A voter sends no Fetch while it downloads a snapshot, so this request also counts as a
    * sign of life for the leader's check-quorum timeout.
    */
-  onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
+  onFetchSnapshot(token: ReplyToken, request: QuorumFetchSnapshotRequest): void {
     const error = this.#leaderRequestError(request.epoch, request.replica);
     const { epoch, leader } = this.#core;
     const { snapshotId, position } = request;

@@ -21,7 +21,7 @@ type Subscription<R> = {
   announced: LeaderAndEpoch | null;
 };
 
-export type LeaderStatus = {
+export type QuorumLeaderStatus = {
   readonly leaderId: number | null;
   readonly epoch: number;
   /** Offset of this node's leader-change record, or null if it is not the leader. */
@@ -51,7 +51,7 @@ export class RaftListenerDispatcher<R> {
   }
 
   /** Runs one delivery round. Returns true if another round is needed. */
-  deliver(highWatermark: number | null, status: LeaderStatus): boolean {
+  deliver(highWatermark: number | null, status: QuorumLeaderStatus): boolean {
     let hasMore = false;
     for (const subscription of this.#subscriptions) {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
@@ -124,7 +124,7 @@ export class RaftListenerDispatcher<R> {
     };
   }
 
-  #announce(subscription: Subscription<R>, status: LeaderStatus): void {
+  #announce(subscription: Subscription<R>, status: QuorumLeaderStatus): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === status.leaderId && announced.epoch === status.epoch) return;
     // A new leader's listener must first receive the leader-change record, and with it all records of earlier epochs.

@@ -19,14 +19,14 @@ import type {
   QuorumRequest,
   RaftError,
   ReplyToken,
-  VotersView,
+  VoterHistoryView,
 } from './quorum-types.ts';
 import { Follower } from './roles/follower.ts';
 import { Leader } from './roles/leader.ts';
-import { Candidate, Prospective, VoteTally } from './roles/nominee.ts';
-import { Resigned } from './roles/resigned.ts';
+import { CandidateRole, ProspectiveRole, VoteTally } from './roles/nominee.ts';
+import { ResignedRole } from './roles/resigned.ts';
 import type { QuorumRole } from './roles/role.ts';
-import { Unattached } from './roles/unattached.ts';
+import { UnattachedRole } from './roles/unattached.ts';
 import type { ReplicaKey, VoterSet } from './voter-set.ts';
 
 const maxBackoffDoublings = 10;
@@ -35,7 +35,7 @@ export type QuorumOptions = {
   readonly self: number;
   /** `directory.id` of this node. */
   readonly selfDirectory: string | null;
-  readonly voters: VotersView;
+  readonly voters: VoterHistoryView;
   /** Negative placeholder ids for `controller.quorum.bootstrap.servers`, which are queried for the current leader. */
   readonly bootstrapIds: readonly number[];
   /**
@@ -161,20 +161,20 @@ export class QuorumCore {
    */
   initialRole(election: ElectionState | null): QuorumRole {
     const logEpoch = this.log.lastEpoch;
-    if (election === null && logEpoch === 0) return new Unattached(0, null, null, this.firstElectionDeadline());
+    if (election === null && logEpoch === 0) return new UnattachedRole(0, null, null, this.firstElectionDeadline());
     if (election === null || election.epoch < logEpoch) {
-      return new Unattached(Math.max(election?.epoch ?? 0, logEpoch), null, null, this.newElectionDeadline());
+      return new UnattachedRole(Math.max(election?.epoch ?? 0, logEpoch), null, null, this.newElectionDeadline());
     }
     const { epoch, leader, votedFor } = election;
     // A leader that restarts must not keep leading in the same epoch. It may have lost unsynced records that followers
     // have already fetched, and would then write different records with the same offset and epoch.
     if (leader === this.self) {
-      return new Resigned(epoch, votedFor, this.newResignedDeadline(), this.others(), this.others());
+      return new ResignedRole(epoch, votedFor, this.newResignedDeadline(), this.others(), this.others());
     }
     if (this.canFollow(leader)) {
       return new Follower(epoch, leader, votedFor, this.nowMs, this.newFetchTimeout());
     }
-    return new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
+    return new UnattachedRole(epoch, leader, votedFor, this.newElectionDeadline());
   }
 
   becomeUnattached(epoch: number, leader: number | null): void {
@@ -183,13 +183,13 @@ export class QuorumCore {
     // could postpone this node's election forever.
     const deadlineMs = before.name === 'unattached' ? before.electionDeadlineMs : this.newElectionDeadline();
     const votedFor = before.epoch === epoch ? before.votedFor : null;
-    this.enter(new Unattached(epoch, leader, votedFor, deadlineMs));
+    this.enter(new UnattachedRole(epoch, leader, votedFor, deadlineMs));
   }
 
   becomeProspective(reason: string): void {
     const { epoch, leader, votedFor } = this.role;
     const tally = this.newTally();
-    this.enter(new Prospective(epoch, leader, votedFor, this.newElectionDeadline(), tally));
+    this.enter(new ProspectiveRole(epoch, leader, votedFor, this.newElectionDeadline(), tally));
     this.record({ kind: 'quorum.prospective', epoch, reason });
     if (tally.isWon) this.becomeCandidate();
   }
@@ -201,7 +201,7 @@ export class QuorumCore {
   becomeCandidate(): void {
     const epoch = this.role.epoch + 1;
     const tally = this.newTally();
-    this.enter(new Candidate(epoch, this.self, this.newElectionDeadline(), tally));
+    this.enter(new CandidateRole(epoch, this.self, this.newElectionDeadline(), tally));
     this.record({ kind: 'quorum.candidate', epoch });
     if (tally.isWon) this.becomeLeader(tally);
   }
@@ -242,7 +242,7 @@ export class QuorumCore {
     const role = this.role;
     assert(role.name === 'leader', 'only a leader can resign');
     const { successors, epoch, votedFor } = role;
-    this.enter(new Resigned(epoch, votedFor, this.newResignedDeadline(), successors, successors));
+    this.enter(new ResignedRole(epoch, votedFor, this.newResignedDeadline(), successors, successors));
     this.record({ kind: 'quorum.resigned', epoch, reason });
   }
 
@@ -288,7 +288,7 @@ export class QuorumCore {
     if (wasVoter === isVoter) return;
     if (role.name === 'unattached') {
       const { epoch, leader, votedFor } = role;
-      this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
+      this.role = new UnattachedRole(epoch, leader, votedFor, this.newElectionDeadline());
     }
     // This node has just joined or left the voter set, so restart the fetch timeout. An observer with an unresponsive
     // leader has no fetch timeout running.

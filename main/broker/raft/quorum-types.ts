@@ -71,7 +71,7 @@ export type QuorumFetchRequest = {
   readonly maxWaitMs: number;
 };
 
-export type QuorumSnapshotRequest = {
+export type QuorumFetchSnapshotRequest = {
   readonly api: 'fetchSnapshot';
   readonly epoch: number;
   readonly replica: number;
@@ -102,7 +102,7 @@ export type QuorumRequest =
   | BeginEpochRequest
   | EndEpochRequest
   | QuorumFetchRequest
-  | QuorumSnapshotRequest
+  | QuorumFetchSnapshotRequest
   | AddVoterRequest
   | RemoveVoterRequest
   | UpdateVoterRequest
@@ -124,7 +124,7 @@ export type QuorumFetchResponse = ResponseHeader & {
   readonly divergingEpoch: OffsetAndEpoch | null;
   readonly snapshotId: OffsetAndEpoch | null;
 };
-export type QuorumSnapshotResponse = ResponseHeader & {
+export type QuorumFetchSnapshotResponse = ResponseHeader & {
   readonly api: 'fetchSnapshot';
   readonly snapshotId: OffsetAndEpoch;
   readonly sizeBytes: number;
@@ -148,7 +148,7 @@ export type QuorumResponse =
   | QuorumVoteResponse
   | QuorumEpochResponse
   | QuorumFetchResponse
-  | QuorumSnapshotResponse
+  | QuorumFetchSnapshotResponse
   | VoterChangeResponse
   | KraftVersionsResponse;
 
@@ -282,4 +282,7 @@ export type QuorumTimeouts = {
  * The quorum state machine's read-only view of the voter history. A change requested in one step becomes visible only
  * in the next step.
  */
-export type VotersView = Pick<VoterHistory, 'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeUncommittedChange'>;
+export type VoterHistoryView = Pick<
+  VoterHistory,
+  'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeUncommittedChange'
+>;

@@ -18,7 +18,7 @@ import { FollowerReplication } from './follower-replication.ts';
 import { LeaderReplication } from './leader-replication.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
 import type { QuorumEffect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
-import type { Prospective } from './roles/nominee.ts';
+import type { ProspectiveRole } from './roles/nominee.ts';
 import type { QuorumRole } from './roles/role.ts';
 
 export class QuorumStateMachine {
@@ -187,7 +187,7 @@ export class QuorumStateMachine {
     core.becomeProspective(reason);
   }
 
-  #abandonPreVote(role: Prospective): void {
+  #abandonPreVote(role: ProspectiveRole): void {
     const core = this.#core;
     if (core.canFollow(role.leader)) core.becomeFollower(role.epoch, role.leader);
     else core.becomeUnattached(role.epoch, role.leader);

@@ -474,12 +474,12 @@ export class RaftGroup {
 }
 
 /** Encodes and decodes a request, which fills in the defaults of omitted fields. */
-export function withDefaults<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
+export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
 
 /** Makes a member write a snapshot of the records that its listener has received, if there are any. */
-export function snapshot({ node, listener }: RaftGroupMember): void {
+export function writeMemberSnapshot({ node, listener }: RaftGroupMember): void {
   if (listener.nextOffset === 0) return;
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }

@@ -1,7 +1,7 @@
 // RaftNodes in a simulated world: elections, replication, restarts, snapshots.
 
 import { describe, expect, it } from 'vitest';
-import { NodeStopped } from '../../runtime/simulated/node-life.ts';
+import { NodeStoppedError } from '../../runtime/simulated/node-life.ts';
 import { BatchTooLargeError, defaultRaftConfig, NotLeaderError } from './contract.ts';
 import { buildSnapshotFooterBatch, buildSnapshotHeaderBatch } from './control-batches.ts';
 import { parseElectionState } from './election-state-file.ts';
@@ -236,7 +236,7 @@ describe('a candidate that loses power before sending its vote requests', () => 
       // The candidate has persisted its own vote and loses power before any vote request is sent.
       crashed = from;
       group.crash(from);
-      throw new NodeStopped('power loss');
+      throw new NodeStoppedError('power loss');
     };
     group.startAll();
     await group.world.runUntil(() => crashed !== 0);

@@ -18,12 +18,12 @@ import {
   buildLeaderChangeBatch,
   buildVotersBatch,
   type ControlBatchHeaderFields,
-  type DynamicVoters,
+  type KraftVersionAndVoters,
 } from './control-batches.ts';
 import { readElectionFile, writeElectionFile } from './election-state-file.ts';
-import { AdaptiveTimeouts, type TimeoutChange } from './adaptive-timeouts.ts';
+import { AdaptiveTimeouts, type QuorumTimeoutChange } from './adaptive-timeouts.ts';
 import { validateKraftUpgrade } from './kraft-upgrade.ts';
-import { RaftListenerDispatcher, type LeaderStatus } from './listeners.ts';
+import { RaftListenerDispatcher, type QuorumLeaderStatus } from './listeners.ts';
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
 import { sendRaftRequest } from './outbound.ts';
@@ -383,7 +383,7 @@ export class RaftNode<R> {
     });
   }
 
-  #leaderStatus(): LeaderStatus {
+  #leaderStatus(): QuorumLeaderStatus {
     const { role } = this.#quorum;
     const epochStartOffset = role.name === 'leader' ? role.epochStartOffset : null;
     return { leaderId: role.leader, epoch: role.epoch, epochStartOffset };
@@ -451,7 +451,7 @@ export class RaftNode<R> {
    * set is needed in two cases: it exists only in the bootstrap checkpoint so far, or this leader's own entry in it is
    * outdated.
    */
-  #votersToWrite(): DynamicVoters | null {
+  #votersToWrite(): KraftVersionAndVoters | null {
     const { kraftVersion, last, lastEntry } = this.#voterHistory;
     const { own } = this.#addresses;
     if (kraftVersion === 0 || lastEntry === null) return null;
@@ -501,7 +501,7 @@ export class RaftNode<R> {
     this.#journalTimeoutChange(this.#timeouts.noteSchedulingDelay(ms, this.#options.runtime.clock.monotonicMs()));
   }
 
-  #journalTimeoutChange(change: TimeoutChange | null): void {
+  #journalTimeoutChange(change: QuorumTimeoutChange | null): void {
     if (change !== null) this.#options.journal.record({ kind: 'quorum.timeoutsFitted', ...change });
   }
 

@@ -11,7 +11,7 @@ import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-vot
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { RaftGroup, withDefaults, type RaftGroupMember } from './raft-group.test-kit.ts';
+import { RaftGroup, withRequestDefaults, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 async function settled(): Promise<{
   group: RaftGroup;
@@ -47,7 +47,7 @@ describe('raft request validation', () => {
   it('rejects a wrong cluster id, a missing partition and another topic', async () => {
     const { leader, epoch } = await settled();
     const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
-      leader.node.requests.vote(withDefaults(voteApi, body));
+      leader.node.requests.vote(withRequestDefaults(voteApi, body));
     expect(await vote(voteBody('other', metadataTopicName, epoch))).toEqual({
       errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID,
     });
@@ -60,7 +60,9 @@ describe('raft request validation', () => {
 
   it('rejects an older epoch, and returns the current leader and its endpoint', async () => {
     const { leader, follower } = await settled();
-    const response = await follower.node.requests.vote(withDefaults(voteApi, voteBody(null, metadataTopicName, 0)));
+    const response = await follower.node.requests.vote(
+      withRequestDefaults(voteApi, voteBody(null, metadataTopicName, 0)),
+    );
     expect(response).toMatchObject({
       topics: [{ partitions: [{ errorCode: ErrorCode.FENCED_LEADER_EPOCH, leaderId: leader.node.nodeId }] }],
       nodeEndpoints: [{ nodeId: leader.node.nodeId, port: 9093 }],
@@ -69,7 +71,9 @@ describe('raft request validation', () => {
 
   it('rejects a fetch sent to a follower or with an unknown topic id', async () => {
     const { leader, follower, epoch } = await settled();
-    const atFollower = await follower.node.requests.fetch(withDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
+    const atFollower = await follower.node.requests.fetch(
+      withRequestDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)),
+    );
     expect(atFollower).toMatchObject({
       responses: [
         {
@@ -84,7 +88,7 @@ describe('raft request validation', () => {
       ],
     });
     const unknown = await leader.node.requests.fetch(
-      withDefaults(fetchApi, fetchBody('9s2TR477Rue951-uql9d_g', epoch, 0)),
+      withRequestDefaults(fetchApi, fetchBody('9s2TR477Rue951-uql9d_g', epoch, 0)),
     );
     expect(unknown).toMatchObject({ responses: [{ partitions: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] }] });
   });
@@ -93,7 +97,7 @@ describe('raft request validation', () => {
     const { group, leader, epoch } = await settled();
     await group.world.settle(leader.node.shutdown(1000));
     const response = await leader.node.requests.vote(
-      withDefaults(voteApi, voteBody(null, metadataTopicName, epoch + 5)),
+      withRequestDefaults(voteApi, voteBody(null, metadataTopicName, epoch + 5)),
     );
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.BROKER_NOT_AVAILABLE }] }] });
   });
@@ -102,7 +106,7 @@ describe('raft request validation', () => {
     const { leader, follower, epoch } = await settled();
     const partition = { currentLeaderEpoch: epoch, snapshotId: { endOffset: 7, epoch: 1 } };
     const body = { replicaId: follower.node.nodeId, topics: [{ name: metadataTopicName, partitions: [partition] }] };
-    const response = await leader.node.requests.fetchSnapshot(withDefaults(fetchSnapshotApi, body));
+    const response = await leader.node.requests.fetchSnapshot(withRequestDefaults(fetchSnapshotApi, body));
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.SNAPSHOT_NOT_FOUND }] }] });
   });
 });
@@ -110,7 +114,9 @@ describe('raft request validation', () => {
 describe('a fetcher that is not a replica', () => {
   it('a Fetch without a replica id can read the metadata log', async () => {
     const { leader, epoch } = await settled();
-    const response = await leader.node.requests.fetch(withDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
+    const response = await leader.node.requests.fetch(
+      withRequestDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)),
+    );
     const bytes = fetchApi.response.encodeToBuffer(18, response);
     const partition = fetchApi.response.decodeFrom(bytes, 18).responses[0]?.partitions[0];
     expect(partition?.errorCode).toBe(ErrorCode.NONE);
@@ -124,7 +130,7 @@ describe('DescribeQuorum', () => {
 
   it('returns the voters and observers with their replication progress', async () => {
     const { group, leader } = await settled();
-    const response = leader.node.requests.describeQuorum(withDefaults(describeQuorumApi, body), 2);
+    const response = leader.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, body), 2);
     const partition = response.topics?.[0]?.partitions?.[0];
     expect(partition).toMatchObject({ errorCode: ErrorCode.NONE, leaderId: leader.node.nodeId, highWatermark: 2 });
     expect(partition?.currentVoters?.map((voter) => [voter.replicaId, voter.logEndOffset])).toEqual([
@@ -142,7 +148,7 @@ describe('DescribeQuorum', () => {
 
   it('returns NOT_LEADER_OR_FOLLOWER on a follower', async () => {
     const { leader, follower } = await settled();
-    const response = follower.node.requests.describeQuorum(withDefaults(describeQuorumApi, body), 2);
+    const response = follower.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, body), 2);
     expect(response.topics?.[0]?.partitions?.[0]).toMatchObject({
       errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER,
       leaderId: leader.node.nodeId,
@@ -152,14 +158,14 @@ describe('DescribeQuorum', () => {
   it('returns UNKNOWN_TOPIC_OR_PARTITION for any other topic', async () => {
     const { leader } = await settled();
     const other = { topics: [{ topicName: 'other', partitions: [{ partitionIndex: 0 }] }] };
-    const response = leader.node.requests.describeQuorum(withDefaults(describeQuorumApi, other), 2);
+    const response = leader.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, other), 2);
     expect(response.topics?.[0]?.partitions?.[0]?.errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   });
 });
 
 describe('voter changes', () => {
   const update = (epoch: number, voterId: number, name = 'CONTROLLER') =>
-    withDefaults(updateRaftVoterApi, {
+    withRequestDefaults(updateRaftVoterApi, {
       clusterId: 'test-cluster',
       currentLeaderEpoch: epoch,
       voterId,
@@ -189,9 +195,9 @@ describe('voter changes', () => {
     });
     const key = { voterId: 4, voterDirectoryId: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const listeners = [{ name: 'CONTROLLER', host: 'node-4', port: 9093 }];
-    const add = withDefaults(addRaftVoterApi, { clusterId: null, ...key, listeners });
+    const add = withRequestDefaults(addRaftVoterApi, { clusterId: null, ...key, listeners });
     expect(requests.addRaftVoter(add)).toEqual(unsupported('adding'));
-    expect(requests.removeRaftVoter(withDefaults(removeRaftVoterApi, { clusterId: null, ...key }))).toEqual(
+    expect(requests.removeRaftVoter(withRequestDefaults(removeRaftVoterApi, { clusterId: null, ...key }))).toEqual(
       unsupported('removing'),
     );
   });

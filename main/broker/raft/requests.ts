@@ -46,11 +46,11 @@ import {
   parseVoteRequest,
   raftErrorToCode,
   buildVoteResponse,
-  type ParsedRequest,
+  type ParsedRaftRequest,
   type RaftMessageContext,
 } from './wire-messages.ts';
 
-export type HandlerResult<T> = Writable<T> | Promise<Writable<T>>;
+export type RaftHandlerResult<T> = Writable<T> | Promise<Writable<T>>;
 
 /** The parts of the RaftNode that the handlers use. */
 export type RaftRequestDependencies = {
@@ -62,7 +62,7 @@ export type RaftRequestDependencies = {
   readonly submit: (request: QuorumRequest) => QuorumResponse | null | Promise<QuorumResponse | null>;
 };
 
-type PartitionParsed<A> = Exclude<ParsedRequest<A>, { readonly topLevelError: number }>;
+type PartitionParsed<A> = Exclude<ParsedRaftRequest<A>, { readonly topLevelError: number }>;
 type EpochResponse = ReturnType<typeof buildQuorumEpochResponse>;
 type EpochAndLeader = { readonly epoch: number; readonly leader: number | null };
 
@@ -86,7 +86,7 @@ export class RaftRequestHandlers {
     this.#host = host;
   }
 
-  vote(request: VoteRequest): HandlerResult<VoteResponse> {
+  vote(request: VoteRequest): RaftHandlerResult<VoteResponse> {
     const wire = this.#wire;
     const parsed = parseVoteRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
@@ -97,20 +97,20 @@ export class RaftRequestHandlers {
     );
   }
 
-  beginQuorumEpoch(request: BeginQuorumEpochRequest): HandlerResult<BeginQuorumEpochResponse> {
+  beginQuorumEpoch(request: BeginQuorumEpochRequest): RaftHandlerResult<BeginQuorumEpochResponse> {
     this.#noteLeader(request);
     const parsed = parseBeginQuorumEpochRequest(this.#wire, request);
     return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
-  endQuorumEpoch(request: EndQuorumEpochRequest): HandlerResult<EndQuorumEpochResponse> {
+  endQuorumEpoch(request: EndQuorumEpochRequest): RaftHandlerResult<EndQuorumEpochResponse> {
     this.#noteLeader(request);
     const parsed = parseEndQuorumEpochRequest(this.#wire, request);
     return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
   /** Handles a Fetch of the metadata log. The response may be delayed by up to the request's maxWaitMs. */
-  fetch(request: FetchRequest): HandlerResult<FetchResponse> {
+  fetch(request: FetchRequest): RaftHandlerResult<FetchResponse> {
     const wire = this.#wire;
     const parsed = parseFetchRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
@@ -124,7 +124,7 @@ export class RaftRequestHandlers {
     });
   }
 
-  fetchSnapshot(request: FetchSnapshotRequest): HandlerResult<FetchSnapshotResponse> {
+  fetchSnapshot(request: FetchSnapshotRequest): RaftHandlerResult<FetchSnapshotResponse> {
     const wire = this.#wire;
     const parsed = parseFetchSnapshotRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
@@ -185,7 +185,7 @@ export class RaftRequestHandlers {
    * Handles UpdateRaftVoter, in which a voter reports its endpoints and supported kraft.version range. Voters also send
    * this request at kraft.version 0, to prepare for an upgrade.
    */
-  updateRaftVoter(request: UpdateRaftVoterRequest): HandlerResult<UpdateRaftVoterResponse> {
+  updateRaftVoter(request: UpdateRaftVoterRequest): RaftHandlerResult<UpdateRaftVoterResponse> {
     const respond = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
       errorCode,
       currentLeader: this.#currentLeader(),
@@ -200,12 +200,12 @@ export class RaftRequestHandlers {
   }
 
   /** Adds a voter (KIP-853). The response may be delayed until the new voter set is committed. */
-  addRaftVoter(request: AddRaftVoterRequest): HandlerResult<AddRaftVoterResponse> {
+  addRaftVoter(request: AddRaftVoterRequest): RaftHandlerResult<AddRaftVoterResponse> {
     const parsed = parseAddVoterRequest(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
-  removeRaftVoter(request: RemoveRaftVoterRequest): HandlerResult<RemoveRaftVoterResponse> {
+  removeRaftVoter(request: RemoveRaftVoterRequest): RaftHandlerResult<RemoveRaftVoterResponse> {
     const parsed = parseRemoveVoterRequest(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
@@ -214,7 +214,7 @@ export class RaftRequestHandlers {
     return { wire: this.#wire, isLeader: this.#host.quorum.role.name === 'leader' && !this.#host.isClosed() };
   }
 
-  #changeVoters(request: QuorumRequest): HandlerResult<{ errorCode: number; errorMessage: string | null }> {
+  #changeVoters(request: QuorumRequest): RaftHandlerResult<{ errorCode: number; errorMessage: string | null }> {
     const unavailable = { errorCode: ErrorCode.BROKER_NOT_AVAILABLE, errorMessage: null };
     return this.#change(
       request,

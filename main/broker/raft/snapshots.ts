@@ -19,7 +19,7 @@ import {
   readControlBatch,
   buildSnapshotFooterBatch,
   buildSnapshotHeaderBatch,
-  type DynamicVoters,
+  type KraftVersionAndVoters,
 } from './control-batches.ts';
 
 const suffix = '.checkpoint';
@@ -39,7 +39,7 @@ export type SnapshotContents<R> = {
   readonly timestampMs: number;
   readonly lastContainedLogTimestampMs: number;
   readonly records: Iterable<R>;
-  readonly dynamicVoters: DynamicVoters | null;
+  readonly dynamicVoters: KraftVersionAndVoters | null;
   readonly batchBytesMax: number;
 };
 

@@ -9,8 +9,8 @@ import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-vot
 import type { Writable } from '../../wire/protocol/schema.ts';
 import {
   RaftGroup,
-  snapshot,
-  withDefaults,
+  writeMemberSnapshot,
+  withRequestDefaults,
   type RaftGroupOptions,
   type RaftGroupMember,
 } from './raft-group.test-kit.ts';
@@ -43,7 +43,9 @@ function add(
   more: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId), listeners: listenersOf(voterId) };
-  return to.node.requests.addRaftVoter(withDefaults(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }));
+  return to.node.requests.addRaftVoter(
+    withRequestDefaults(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
+  );
 }
 
 function remove(
@@ -54,7 +56,7 @@ function remove(
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId) };
   return to.node.requests.removeRaftVoter(
-    withDefaults(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
+    withRequestDefaults(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
   );
 }
 
@@ -351,7 +353,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
 
   it('kraft.version 1 survives a restart from snapshots and cannot be downgraded', async () => {
     const group = await raised(18);
-    for (const member of group.members.values()) snapshot(member);
+    for (const member of group.members.values()) writeMemberSnapshot(member);
     for (const id of group.nodeIds) group.crash(id);
     group.startAll();
     await group.appendAndCommit('again');
@@ -372,7 +374,7 @@ describe('UpdateRaftVoter', () => {
     const id = leader.node.nodeId === 1 ? 2 : 1;
     const update = (voterId: number, directoryId: string) =>
       leader.node.requests.updateRaftVoter(
-        withDefaults(updateRaftVoterApi, {
+        withRequestDefaults(updateRaftVoterApi, {
           clusterId: 'test-cluster',
           currentLeaderEpoch: leader.node.report().epoch,
           voterId,
@@ -417,7 +419,7 @@ async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = fa
             void remove(group, member, id, { voterDirectoryId: key.directoryId });
           }
         }
-        if (random.below(12) === 0) snapshot(member);
+        if (random.below(12) === 0) writeMemberSnapshot(member);
       }
     }
   }

@@ -7,11 +7,11 @@
 
 import { assert } from '../../core/assert.ts';
 import { toVotersRecord, type VoterSet } from './voter-set.ts';
-import type { DynamicVoters } from './control-batches.ts';
+import type { KraftVersionAndVoters } from './control-batches.ts';
 
 type Entry<T> = { readonly offset: number; readonly value: T };
 
-export type VotersEntry = Entry<VoterSet>;
+export type VoterHistoryEntry = Entry<VoterSet>;
 
 export class VoterHistory {
   readonly #staticVoters: VoterSet;
@@ -30,7 +30,7 @@ export class VoterHistory {
   }
 
   /** The latest voters record and its offset, or null while the voters come from the configuration. */
-  get lastEntry(): VotersEntry | null {
+  get lastEntry(): VoterHistoryEntry | null {
     return this.#voters.at(-1) ?? null;
   }
 
@@ -77,7 +77,7 @@ export class VoterHistory {
   }
 
   /** The kraft.version and voters for the header of a snapshot that ends at `endOffset`. Null at kraft.version 0. */
-  dynamicVotersBefore(endOffset: number): DynamicVoters | null {
+  dynamicVotersBefore(endOffset: number): KraftVersionAndVoters | null {
     const kraftVersion = before(this.#versions, endOffset).at(-1)?.value ?? 0;
     const voters = before(this.#voters, endOffset).at(-1)?.value ?? null;
     return kraftVersion === 0 || voters === null ? null : { kraftVersion, voters: toVotersRecord(voters) };

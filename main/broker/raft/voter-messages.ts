@@ -25,7 +25,7 @@ import type {
 import { directoryIdOrNull, raftErrorFromCode, nodeIdOrNull, type RaftMessageContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
-export type ParsedVoterChange<A> =
+export type ParsedVoterChangeRequest<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
 /** The state that a voter change request is validated against: the cluster id and whether this node is the leader. */
@@ -47,7 +47,7 @@ const invalid = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID
 export function parseAddVoterRequest(
   context: VoterChangeContext,
   request: AddRaftVoterRequest,
-): ParsedVoterChange<AddVoterRequest> {
+): ParsedVoterChangeRequest<AddVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, ackWhenCommitted, listeners } = request;
@@ -66,7 +66,7 @@ export function parseAddVoterRequest(
 export function parseRemoveVoterRequest(
   context: VoterChangeContext,
   request: RemoveRaftVoterRequest,
-): ParsedVoterChange<RemoveVoterRequest> {
+): ParsedVoterChangeRequest<RemoveVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
   const directoryId = directoryIdOrNull(request.voterDirectoryId);
@@ -79,7 +79,7 @@ export function parseRemoveVoterRequest(
 export function parseUpdateVoterRequest(
   wire: RaftMessageContext,
   request: UpdateRaftVoterRequest,
-): ParsedVoterChange<UpdateVoterRequest> {
+): ParsedVoterChangeRequest<UpdateVoterRequest> {
   const refused = refusal({ wire, isLeader: true }, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, listeners, currentLeaderEpoch: epoch, kRaftVersionFeature } = request;

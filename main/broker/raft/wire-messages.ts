@@ -24,8 +24,8 @@ import type {
   QuorumEpochResponse,
   QuorumFetchResponse,
   QuorumFetchRequest,
-  QuorumSnapshotResponse,
-  QuorumSnapshotRequest,
+  QuorumFetchSnapshotResponse,
+  QuorumFetchSnapshotRequest,
   RaftError,
   QuorumVoteResponse,
   QuorumVoteRequest,
@@ -47,7 +47,7 @@ export type RaftMessageContext = {
 };
 
 /** A parsed request, or the top-level or partition-level error code that rejects it. */
-export type ParsedRequest<A> =
+export type ParsedRaftRequest<A> =
   { readonly request: A } | { readonly topLevelError: number } | { readonly partitionError: number };
 
 const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
@@ -106,7 +106,10 @@ function onlyPartition<P extends Indexed>(
   return { partition };
 }
 
-export function parseVoteRequest(context: RaftMessageContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
+export function parseVoteRequest(
+  context: RaftMessageContext,
+  request: VoteRequest,
+): ParsedRaftRequest<QuorumVoteRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { replicaEpoch: epoch, replicaId: candidate, lastOffsetEpoch, lastOffset, preVote } = found.partition;
@@ -125,7 +128,7 @@ export function parseVoteRequest(context: RaftMessageContext, request: VoteReque
 export function parseBeginQuorumEpochRequest(
   context: RaftMessageContext,
   request: BeginQuorumEpochRequest,
-): ParsedRequest<BeginEpochRequest> {
+): ParsedRaftRequest<BeginEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader } = found.partition;
@@ -136,7 +139,7 @@ export function parseBeginQuorumEpochRequest(
 export function parseEndQuorumEpochRequest(
   context: RaftMessageContext,
   request: EndQuorumEpochRequest,
-): ParsedRequest<EndEpochRequest> {
+): ParsedRaftRequest<EndEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader, preferredCandidates, preferredSuccessors } = found.partition;
@@ -148,7 +151,7 @@ export function parseEndQuorumEpochRequest(
 export function parseFetchRequest(
   context: RaftMessageContext,
   request: FetchRequest,
-): ParsedRequest<QuorumFetchRequest> {
+): ParsedRaftRequest<QuorumFetchRequest> {
   const byName = request.topics.map(({ topic, topicId, partitions }) => ({
     topicName: topic === '' && topicId === metadataTopicId ? metadataTopicName : topic,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -170,7 +173,7 @@ export function parseFetchRequest(
 export function parseFetchSnapshotRequest(
   context: RaftMessageContext,
   request: FetchSnapshotRequest,
-): ParsedRequest<QuorumSnapshotRequest> {
+): ParsedRaftRequest<QuorumFetchSnapshotRequest> {
   const topics = request.topics.map(({ name, partitions }) => ({
     topicName: name,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -247,7 +250,7 @@ export function buildFetchResponse(
 
 export function buildFetchSnapshotResponse(
   context: RaftMessageContext,
-  response: Omit<QuorumSnapshotResponse, 'api'> & { readonly code?: number },
+  response: Omit<QuorumFetchSnapshotResponse, 'api'> & { readonly code?: number },
 ) {
   const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = response;
   const partition = {
@@ -330,7 +333,7 @@ export function buildFetchRequest(context: RaftMessageContext, request: QuorumFe
 
 export function buildFetchSnapshotRequest(
   context: RaftMessageContext,
-  request: QuorumSnapshotRequest,
+  request: QuorumFetchSnapshotRequest,
 ): Writable<FetchSnapshotRequest> {
   const partition = {
     partition: 0,
@@ -406,7 +409,7 @@ function parseCompleteBatches(bytes: Buffer | null): QuorumFetchResponse['record
   return end === 0 ? null : { bytes: bytes.subarray(0, end), baseOffset };
 }
 
-export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): QuorumSnapshotResponse | null {
+export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): QuorumFetchSnapshotResponse | null {
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, currentLeader, snapshotId, size: sizeBytes, position, unalignedRecords } = partition;

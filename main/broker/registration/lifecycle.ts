@@ -14,7 +14,7 @@ import type { Endpoint, SupportedFeature } from '../metadata/cluster-image.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 
-export type LifecyclePhase = 'starting' | 'fenced' | 'running' | 'stopping' | 'stopped';
+export type BrokerLifecyclePhase = 'starting' | 'fenced' | 'running' | 'stopping' | 'stopped';
 
 export type BrokerLifecycleOptions = {
   readonly clock: Clock;
@@ -41,7 +41,7 @@ export type BrokerLifecycleOptions = {
   readonly registrationTimeoutMs: number;
   /** The last metadata offset that this broker has applied. */
   readonly metadataOffset: () => number;
-  readonly onPhase: (phase: LifecyclePhase, brokerEpoch: number | null) => void;
+  readonly onPhase: (phase: BrokerLifecyclePhase, brokerEpoch: number | null) => void;
   /** Called when the controller responds to the heartbeat sent at `sentMs` and reports this broker as unfenced. */
   readonly onUnfencedHeartbeat?: (sentMs: number) => void;
   /** Called when registration is rejected permanently or times out. The broker cannot continue. */
@@ -57,7 +57,7 @@ const retriableRegistrationErrors: ReadonlySet<number> = new Set([
 
 export class BrokerLifecycle {
   readonly #options: BrokerLifecycleOptions;
-  #phase: LifecyclePhase = 'starting';
+  #phase: BrokerLifecyclePhase = 'starting';
   #brokerEpoch: number | null = null;
   #isReadyToUnfence = false;
   #wantsShutDown = false;
@@ -73,7 +73,7 @@ export class BrokerLifecycle {
     this.#options = options;
   }
 
-  get phase(): LifecyclePhase {
+  get phase(): BrokerLifecyclePhase {
     return this.#phase;
   }
 
@@ -161,7 +161,7 @@ export class BrokerLifecycle {
     return new Promise((resolve) => this.#waiting.push({ isMet, resolve }));
   }
 
-  #enter(phase: LifecyclePhase): void {
+  #enter(phase: BrokerLifecyclePhase): void {
     if (this.#phase === 'stopped') return;
     const isNew = this.#phase !== phase;
     this.#phase = phase;

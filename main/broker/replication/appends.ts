@@ -13,7 +13,7 @@ import { ReplicationError } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
 import type { Partition } from './partition.ts';
 
-export type AppendTarget = {
+export type PartitionAppendRequest = {
   /** The partition, or the error code from looking it up. */
   readonly partition: Partition | number;
   readonly records: Buffer;
@@ -68,7 +68,10 @@ export class LeaderAppender {
     this.onStorageError = options.onStorageError;
   }
 
-  append(targets: readonly AppendTarget[], appendOptions: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
+  append(
+    targets: readonly PartitionAppendRequest[],
+    appendOptions: AppendOptions,
+  ): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes: AppendOutcome[] = [];
     let wait: AppendWait | null = null;
     for (const target of targets) {
@@ -83,7 +86,7 @@ export class LeaderAppender {
   }
 
   private appendOne(
-    target: AppendTarget,
+    target: PartitionAppendRequest,
     appendOptions: AppendOptions,
   ): { readonly row: AppendOutcome; readonly endOffset: number } {
     const { partition, records } = target;

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, type TopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ReplicaAssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-queue.ts';
-import type { AssignmentChanges, PartitionAssignment } from './contract.ts';
+import type { AssignmentChanges, LocalReplicaAssignment } from './contract.ts';
 
-function assignment(topic: string, partition: number, leaderEpoch = 0): PartitionAssignment {
+function assignment(topic: string, partition: number, leaderEpoch = 0): LocalReplicaAssignment {
   const replicas = [toBrokerId(1)];
   return {
     topic,
@@ -18,7 +18,7 @@ function assignment(topic: string, partition: number, leaderEpoch = 0): Partitio
   };
 }
 
-const many = (topic: string, count: number): PartitionAssignment[] =>
+const many = (topic: string, count: number): LocalReplicaAssignment[] =>
   Array.from({ length: count }, (_, index) => assignment(topic, index));
 
 /** `partMs` is the simulated time that applying one chunk takes. */

@@ -29,7 +29,7 @@ export type ReplicationConfig = {
 };
 
 /** The metadata of a partition that has a replica on this broker. `leader` is -1 if the partition has no leader. */
-export type PartitionAssignment = {
+export type LocalReplicaAssignment = {
   readonly topic: string;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
@@ -48,7 +48,7 @@ export type PartitionAssignment = {
 /** The effect of one metadata delta on this broker's replicas. */
 export type AssignmentChanges = {
   /** New or changed partitions with a replica on this broker. */
-  readonly changed: readonly PartitionAssignment[];
+  readonly changed: readonly LocalReplicaAssignment[];
   /** Partitions that no longer have a replica on this broker. Their logs are deleted. */
   readonly removed: readonly { readonly topic: string; readonly topicId: TopicId; readonly partition: PartitionId }[];
 };

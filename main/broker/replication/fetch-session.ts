@@ -24,7 +24,7 @@ export function nextSessionEpoch(epoch: number): number {
 }
 
 /** One partition's fields in a Fetch request. */
-export type FetchPosition = {
+export type FetchRequestPartitionFields = {
   readonly partition: number;
   readonly currentLeaderEpoch: number;
   readonly fetchOffset: number;
@@ -70,7 +70,7 @@ export class FetchSessionEntry implements PartitionWatcher {
     return this.session.isFollower;
   }
 
-  update(position: FetchPosition): void {
+  update(position: FetchRequestPartitionFields): void {
     this.fetchOffset = position.fetchOffset;
     this.currentLeaderEpoch = position.currentLeaderEpoch;
     this.lastFetchedEpoch = position.lastFetchedEpoch;

@@ -4,9 +4,9 @@ import { toBrokerId, toPartitionId, type BrokerId, type LeaderEpoch, type TopicI
 import type { LogConfig } from '../log/log-config.ts';
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { replicaDirectoryId, directoryUnassigned } from '../metadata/topics-image.ts';
+import { replicaDirectoryId, unassignedDirectoryId } from '../metadata/topics-image.ts';
 import type { LocalPartitionChange, LocalReplicaChanges } from '../metadata/topics-delta.ts';
-import type { AssignmentChanges, BrokerEndpoint, ClusterMetadata, PartitionAssignment } from './contract.ts';
+import type { AssignmentChanges, BrokerEndpoint, ClusterMetadata, LocalReplicaAssignment } from './contract.ts';
 
 export class ImageBackedClusterMetadata implements ClusterMetadata {
   private readonly image: () => MetadataImage;
@@ -70,7 +70,7 @@ export function toAssignmentChanges(changes: LocalReplicaChanges, nodeId: Broker
   };
 }
 
-function toAssignment(local: LocalPartitionChange, nodeId: BrokerId): PartitionAssignment {
+function toAssignment(local: LocalPartitionChange, nodeId: BrokerId): LocalReplicaAssignment {
   const { topic, topicId, partition, registration } = local;
   return {
     topic,
@@ -81,6 +81,6 @@ function toAssignment(local: LocalPartitionChange, nodeId: BrokerId): PartitionA
     partitionEpoch: registration.partitionEpoch,
     replicas: registration.replicas.map(toBrokerId),
     inSyncReplicas: registration.inSyncReplicas.map(toBrokerId),
-    directoryId: replicaDirectoryId(registration, nodeId) ?? directoryUnassigned,
+    directoryId: replicaDirectoryId(registration, nodeId) ?? unassignedDirectoryId,
   };
 }

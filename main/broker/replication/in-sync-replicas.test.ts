@@ -7,7 +7,7 @@ import {
   maximalIsr,
   outOfSyncReplicas,
   updateFollowerProgress,
-  resetForNewLeader,
+  resetFollowerProgress,
   markCaughtUpIfIdle,
   proposeIsrShrink,
   newFollowerProgress,
@@ -75,9 +75,9 @@ describe('follower progress', () => {
 
   test('a new leader resets the lag timer only for ISR members', () => {
     const progress = follower(2, 50, 3);
-    resetForNewLeader(progress, true, 1000);
+    resetFollowerProgress(progress, true, 1000);
     expect(progress).toMatchObject({ logEndOffset: -1, lastCaughtUpMs: 1000 });
-    resetForNewLeader(progress, false, 1000);
+    resetFollowerProgress(progress, false, 1000);
     expect(isCaughtUp(progress, 100, 1000, 30_000)).toBe(false);
   });
 });

@@ -52,7 +52,7 @@ export function newFollowerProgress(brokerId: BrokerId): FollowerProgress {
  * Clears a follower's progress when this broker becomes leader. An ISR member then has `replica.lag.time.max.ms` to
  * send its first fetch.
  */
-export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean, nowMs: number): void {
+export function resetFollowerProgress(follower: FollowerProgress, isInSync: boolean, nowMs: number): void {
   follower.logStartOffset = -1;
   follower.logEndOffset = -1;
   follower.lastFetchLeaderLogEndOffset = -1;

@@ -12,7 +12,7 @@ import {
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { LeaderConnections } from './contract.ts';
 
-export class NodeLeaderConnections implements LeaderConnections {
+export class NetworkLeaderConnections implements LeaderConnections {
   private readonly polls: NodeConnections;
   private readonly offsetLookups: NodeConnections;
   private readonly timeoutMs: number;

@@ -29,7 +29,7 @@ import { HighWatermarkWaitQueue, type HighWatermarkWaiter } from './commit-waits
 import {
   ReplicationError,
   type ClusterMetadata,
-  type PartitionAssignment,
+  type LocalReplicaAssignment,
   type ReplicationConfig,
 } from './contract.ts';
 import { nextHighWatermark } from './high-watermark.ts';
@@ -41,7 +41,7 @@ import {
   maximalIsr,
   outOfSyncReplicas,
   updateFollowerProgress,
-  resetForNewLeader,
+  resetFollowerProgress,
   markCaughtUpIfIdle,
   markIsrMemberFetchesChecked,
   markFetchCheckedForIsr,
@@ -156,7 +156,7 @@ export class Partition {
    * Becomes the leader, or updates the replicas and ISR of an existing leader. Returns true if the leader epoch is new.
    * A stale assignment is ignored.
    */
-  becomeLeader(assignment: PartitionAssignment): boolean {
+  becomeLeader(assignment: LocalReplicaAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
     const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
@@ -178,7 +178,7 @@ export class Partition {
       this.log.assignEpoch(assignment.leaderEpoch, this.log.logEndOffset);
       for (const follower of followers) {
         if (before.kind !== 'leader') {
-          resetForNewLeader(follower, assignment.inSyncReplicas.includes(follower.brokerId), nowMs);
+          resetFollowerProgress(follower, assignment.inSyncReplicas.includes(follower.brokerId), nowMs);
         } else if (assignment.inSyncReplicas.includes(follower.brokerId)) {
           follower.lastCaughtUpMs = nowMs;
         }
@@ -214,7 +214,7 @@ export class Partition {
    * Becomes a follower of the assignment's leader. If the leader epoch is new, fails the requests that were waiting on
    * this partition and returns true.
    */
-  becomeFollower(assignment: PartitionAssignment): boolean {
+  becomeFollower(assignment: LocalReplicaAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || this.role.kind !== 'follower';
     this.leaderEpoch = assignment.leaderEpoch;

@@ -8,7 +8,7 @@ import type { LogDirectories } from '../log/log-directories.ts';
 import type { LogDirectory } from '../log/log-directory.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
 import type { DiskError } from '../../runtime/runtime.ts';
-import type { PartitionAssignment } from './contract.ts';
+import type { LocalReplicaAssignment } from './contract.ts';
 import type { Partition } from './partition.ts';
 import { LogDirectoryMover, type LogDirectoryMoverOptions } from './replica-moves.ts';
 
@@ -46,7 +46,7 @@ export class ReplicaDirectories {
   }
 
   /** Opens or creates a replica's log. Returns null if the log might be in a failed directory. Throws DiskError. */
-  openLog({ topic, topicId, partition, directoryId }: PartitionAssignment): PartitionLog | null {
+  openLog({ topic, topicId, partition, directoryId }: LocalReplicaAssignment): PartitionLog | null {
     if (this.isOffline(topicId, partition)) return null;
     const existing = this.logs.getLog(topic, partition);
     // A log with another topic id belongs to a topic of the same name that was deleted while this broker was down.

@@ -29,7 +29,7 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { AlterPartitionSender } from './alter-partition-sender.ts';
-import { LeaderAppender, type AppendOutcome, type AppendTarget, type AppendOptions } from './appends.ts';
+import { LeaderAppender, type AppendOutcome, type PartitionAppendRequest, type AppendOptions } from './appends.ts';
 import {
   ReplicationError,
   type AlterPartitionChannel,
@@ -38,7 +38,7 @@ import {
   type CoordinatorAppendResult,
   type CoordinatorReadResult,
   type LeaderConnections,
-  type PartitionAssignment,
+  type LocalReplicaAssignment,
   type CoordinatorPartitionAccess,
   type ReplicationConfig,
   type TransactionalAppendOptions,
@@ -50,7 +50,7 @@ import { Partition, type PartitionContext } from './partition.ts';
 import { ReplicaDirectories } from './replica-directories.ts';
 import { ReplicaFetcher } from './replica-fetcher.ts';
 import type { DirectoryAssignmentReporter } from './replica-moves.ts';
-import { ReplicaChangeTracker, type ReplicaChanges } from './replica-reports.ts';
+import { ReplicaChangeTracker, type ReplicaChangeReport } from './replica-reports.ts';
 import {
   addTopicCounters,
   newTopicCounters,
@@ -190,7 +190,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       // directory is back online.
       this.guarded(each, () => this.removePartition(each.topic, each.topicId, each.partition));
     }
-    const following: PartitionAssignment[] = [];
+    const following: LocalReplicaAssignment[] = [];
     for (const assignment of changes.changed) {
       if (assignment.leader === this.nodeId) this.guarded(assignment, () => this.lead(assignment));
       else following.push(assignment);
@@ -231,7 +231,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.endEvent();
   }
 
-  private lead(assignment: PartitionAssignment): void {
+  private lead(assignment: LocalReplicaAssignment): void {
     const partition = this.open(assignment);
     if (partition === null) return;
     const wasFollowing = partition.role.kind === 'follower' ? partition.role.leader : -1;
@@ -240,7 +240,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
   }
 
-  private follow(assignment: PartitionAssignment, touched: Set<ReplicaFetcher>): void {
+  private follow(assignment: LocalReplicaAssignment, touched: Set<ReplicaFetcher>): void {
     const partition = this.open(assignment);
     if (partition === null) return;
     const before = partition.role.kind === 'follower' ? partition.role.leader : -1;
@@ -281,7 +281,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
    * Returns the hosted partition, opening its log if needed. Returns null if the replica is offline or its log cannot
    * be opened.
    */
-  private open(assignment: PartitionAssignment): Partition | null {
+  private open(assignment: LocalReplicaAssignment): Partition | null {
     const { topic, topicId, partition: index } = assignment;
     const known = this.hosted.get(topicId)?.get(index);
     if (known !== undefined) return known;
@@ -395,7 +395,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
 
   /** Appends to all targets as the leader. Returns a promise only if acks=all has to wait. */
   appendRecords(
-    targets: readonly AppendTarget[],
+    targets: readonly PartitionAppendRequest[],
     appendOptions: AppendOptions,
   ): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes = this.appends.append(targets, appendOptions);
@@ -597,7 +597,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   }
 
   /** Returns up to `max` replicas that changed since they were last reported, and the removed ones. */
-  takeReports(max: number): ReplicaChanges {
+  takeReports(max: number): ReplicaChangeReport {
     return this.reports.take(max);
   }
 

@@ -3,7 +3,7 @@
 import type { ReplicaReport } from '../contract.ts';
 import type { Partition } from './partition.ts';
 
-export type ReplicaChanges = { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] };
+export type ReplicaChangeReport = { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] };
 
 export class ReplicaChangeTracker {
   /** The partitions that changed since the last report. */
@@ -33,7 +33,7 @@ export class ReplicaChangeTracker {
     this.removedNames.add(name);
   }
 
-  take(max: number): ReplicaChanges {
+  take(max: number): ReplicaChangeReport {
     const changed: ReplicaReport[] = [];
     for (const partition of this.changed) {
       if (changed.length >= max) break;

@@ -12,7 +12,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { MetadataPublisher } from '../metadata/metadata-loader.ts';
 import {
   replicaDirectoryId,
-  directoryUnassigned,
+  unassignedDirectoryId,
   isDirectoryOnline,
   isReassigning,
   type PartitionRegistration,
@@ -235,7 +235,7 @@ function offlineReplicasField(
     const directories = cluster.brokers.get(id)?.directories;
     return (
       directories !== undefined &&
-      !isDirectoryOnline(replicaDirectoryId(registration, id) ?? directoryUnassigned, directories)
+      !isDirectoryOnline(replicaDirectoryId(registration, id) ?? unassignedDirectoryId, directories)
     );
   });
   return offlineReplicas.length === 0 ? {} : { offlineReplicas };

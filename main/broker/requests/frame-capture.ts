@@ -3,7 +3,7 @@
 
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
-import { referenceBytesMin } from '../../wire/protocol/wire-writer.ts';
+import { zeroCopyThresholdBytes } from '../../wire/protocol/wire-writer.ts';
 import type { CapturedBytes } from '../contract.ts';
 
 /** The maximum number of bytes captured from one frame. */
@@ -18,7 +18,7 @@ const lengthPrefixBytes = 4;
 export function captureFrame(
   frame: Buffer,
   records: readonly Buffer[],
-  headersOnlyBytesMin = referenceBytesMin,
+  headersOnlyBytesMin = zeroCopyThresholdBytes,
 ): CapturedBytes {
   const capture = new FrameCapture();
   let from = 0;

@@ -5,7 +5,7 @@ import {
   encodeHeartbeatFrame,
   encodeProduceFrame,
   startTestServer,
-  type TestHandlers,
+  type TestServerHandlers,
 } from '../../../tests/support/test-server.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
@@ -29,7 +29,7 @@ afterEach(async () => {
   for (const end of ends.splice(0)) await end();
 });
 
-async function watched(handlers: TestHandlers = {}) {
+async function watched(handlers: TestServerHandlers = {}) {
   return watching((await startTestServer(handlers)).server);
 }
 

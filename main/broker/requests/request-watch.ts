@@ -3,7 +3,7 @@
 // Failed requests have a separate, additional limit. Reporting stops unless the supervisor keeps calling `watch`.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
-import type { RequestTap, RequestTrace } from '../../wire/net/request-tap.ts';
+import type { RequestTap, RequestProgressCallbacks } from '../../wire/net/request-tap.ts';
 import type { DecodedRequest, RequestSource } from '../../wire/net/router.ts';
 import type { RpcServer } from '../../wire/net/server.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
@@ -98,7 +98,7 @@ export class RequestMonitor implements RequestTap {
     this.#reports = [];
   }
 
-  begin(request: DecodedRequest): RequestTrace | null {
+  begin(request: DecodedRequest): RequestProgressCallbacks | null {
     const { context } = request;
     const watched = this.#connections.get(context.connectionId) ?? this.#watched(context);
     const { report } = watched;
@@ -261,7 +261,7 @@ export class RequestMonitor implements RequestTap {
   }
 }
 
-class Trace implements RequestTrace {
+class Trace implements RequestProgressCallbacks {
   readonly watched: Watched;
   readonly startedMs: number;
   isDescribed = false;

@@ -50,7 +50,7 @@ export type PersistedOffsetRange = DeliveredOffsetRange & { readonly deliverySta
 
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
 
-export type AcknowledgedBatch = {
+export type AcknowledgementBatch = {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /** Either one acknowledge type for the whole batch, or one per offset. */
@@ -281,7 +281,7 @@ export class InFlightRecords {
    */
   acknowledge(
     memberId: string,
-    batches: readonly AcknowledgedBatch[],
+    batches: readonly AcknowledgementBatch[],
     change: PendingShareStateWrite,
     { deliveryCountLimit, renewedUntilMs }: { readonly deliveryCountLimit: number; readonly renewedUntilMs: number },
   ): AcknowledgeRejection | PersistedOffsetRange[] {
@@ -306,7 +306,7 @@ export class InFlightRecords {
     return stored;
   }
 
-  #findRejection(memberId: string, { firstOffset, lastOffset }: AcknowledgedBatch): AcknowledgeRejection | null {
+  #findRejection(memberId: string, { firstOffset, lastOffset }: AcknowledgementBatch): AcknowledgeRejection | null {
     if (this.#ranges.length === 0) return 'unknown-offsets';
     if (firstOffset >= this.nextOffset) return 'past-first';
     if (lastOffset >= this.nextOffset) return 'past-last';
@@ -474,7 +474,7 @@ function split(range: Range, from: number, to: number, change: (part: Range) => 
 }
 
 /** Groups consecutive offsets with the same acknowledge type, ignoring offsets below the start offset. */
-function runsOf({ firstOffset, lastOffset, types }: AcknowledgedBatch, startOffset: number) {
+function runsOf({ firstOffset, lastOffset, types }: AcknowledgementBatch, startOffset: number) {
   const runs: { first: number; last: number; type: AcknowledgeType }[] = [];
   const [only = 'gap'] = types;
   if (types.length <= 1) return [{ first: Math.max(firstOffset, startOffset), last: lastOffset, type: only }];

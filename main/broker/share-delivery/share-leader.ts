@@ -6,12 +6,12 @@ import { resolveShareGroupSettings, type ShareGroupConfig } from '../coordinator
 import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
+import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { LogError } from '../log/log-error.ts';
 import type { Partition, PartitionChangeKind, PartitionWatcher } from '../replication/partition.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
-import type { AcknowledgedBatch } from './in-flight-records.ts';
+import type { AcknowledgementBatch } from './in-flight-records.ts';
 import { parseIsoDurationMs } from './iso-duration.ts';
 import { SharePartition, type ShareError } from './share-partition.ts';
 import { ShareFetchReader, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
@@ -37,7 +37,7 @@ type Cached = { readonly share: SharePartition; readonly led: Partition; readonl
 /** A partition that a share fetch cannot read, with the error to return to the client. */
 export type UnreadablePartition = ShareSessionPartition & ShareError;
 
-export type MemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
+export type ShareMemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
   readonly groupId: string;
   readonly partitions: readonly ShareSessionPartition[];
 };
@@ -100,7 +100,7 @@ export class SharePartitionManager {
   // ── records ──
 
   async read(
-    read: MemberFetchRequest,
+    read: ShareMemberFetchRequest,
   ): Promise<{ rows: readonly ShareReadResult[]; unreadable: readonly UnreadablePartition[] }> {
     const partitions: SharePartition[] = [];
     const unreadable: UnreadablePartition[] = [];
@@ -126,7 +126,7 @@ export class SharePartitionManager {
     groupId: string,
     memberId: string,
     { topicId, partition }: ShareSessionPartition,
-    batches: readonly AcknowledgedBatch[],
+    batches: readonly AcknowledgementBatch[],
   ): Promise<ShareError> {
     const cached = this.#cached.get(cacheKey(groupId, topicId, partition));
     if (cached === undefined) return errorOf(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -208,7 +208,7 @@ export class SharePartitionManager {
         if (error instanceof DiskError) return errorOf(ErrorCode.KAFKA_STORAGE_ERROR);
         if (error instanceof LogError) return errorOf(error.errorCode);
         // A timestamp lookup may need a compression codec that is not loaded yet. Load it and retry.
-        if (!(error instanceof CodecNotLoaded)) throw error;
+        if (!(error instanceof CodecNotLoadedError)) throw error;
         await prepareCompression(error.codec);
       }
     }

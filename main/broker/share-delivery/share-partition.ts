@@ -11,7 +11,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import {
   InFlightRecords,
-  type AcknowledgedBatch,
+  type AcknowledgementBatch,
   type AcquireRequest,
   type PendingShareStateWrite,
   type DeliveredOffsetRange,
@@ -153,7 +153,7 @@ export class SharePartition {
 
   // ── acknowledgement and release ──
 
-  async acknowledge(memberId: string, batches: readonly AcknowledgedBatch[]): Promise<ShareError> {
+  async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<ShareError> {
     if (this.phase !== 'active') return clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     const { clock, settings } = this.#options;
     const { recordLockDurationMs, deliveryCountLimit, isRenewAllowed } = settings();

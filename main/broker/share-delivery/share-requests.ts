@@ -3,7 +3,7 @@
 // does.
 
 import { groupBy } from '../../core/group-by.ts';
-import { isShareMemberId } from '../coordinators/group/share/share-group-member.ts';
+import { isValidShareMemberId } from '../coordinators/group/share/share-group-member.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type {
@@ -14,7 +14,7 @@ import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { AcknowledgedBatch, AcknowledgeType } from './in-flight-records.ts';
+import type { AcknowledgementBatch, AcknowledgeType } from './in-flight-records.ts';
 import type { SharePartitionManager } from './share-leader.ts';
 import { finalShareSessionEpoch, initialShareSessionEpoch, type ShareSessionPartition } from './share-sessions.ts';
 
@@ -41,7 +41,7 @@ export type ShareRequestSource = { readonly connectionId: string; readonly apiVe
  * Checks the client's authorization for a topic. Returns NONE if access is allowed, and otherwise the error code for
  * the topic's partitions.
  */
-export type ShareAccessCheck = (topicName: string) => number;
+export type ShareTopicAuthorizer = (topicName: string) => number;
 
 const firstVersionWithRenew = 2;
 const strictMode = 1;
@@ -57,10 +57,10 @@ export class ShareRequestHandler {
   async fetch(
     request: ShareFetchRequest,
     source: ShareRequestSource,
-    access: ShareAccessCheck,
+    access: ShareTopicAuthorizer,
   ): Promise<Writable<ShareFetchResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
-    if (groupId === null || !isShareMemberId(memberId) || (isRenewAck && requestsRecords(request))) {
+    if (groupId === null || !isValidShareMemberId(memberId) || (isRenewAck && requestsRecords(request))) {
       return { errorCode: ErrorCode.INVALID_REQUEST };
     }
     const { leader, clock } = this.#options;
@@ -105,10 +105,10 @@ export class ShareRequestHandler {
   async acknowledge(
     request: ShareAcknowledgeRequest,
     source: ShareRequestSource,
-    access: ShareAccessCheck,
+    access: ShareTopicAuthorizer,
   ): Promise<Writable<ShareAcknowledgeResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
-    if (groupId === null || !isShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
+    if (groupId === null || !isValidShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const { leader } = this.#options;
     const errorCode = leader.sessions.acknowledge(groupId, memberId, shareSessionEpoch);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
@@ -134,7 +134,7 @@ export class ShareRequestHandler {
     groupId: string,
     memberId: string,
     session: readonly ShareSessionPartition[],
-    access: ShareAccessCheck,
+    access: ShareTopicAuthorizer,
   ): Promise<Map<string, TopicRow>> {
     const rows = new Map<string, TopicRow>();
     const { sessions } = this.#options.leader;
@@ -181,7 +181,7 @@ export class ShareRequestHandler {
       readonly memberId: string;
       readonly source: ShareRequestSource;
       readonly isRenewAck: boolean;
-      readonly access: ShareAccessCheck;
+      readonly access: ShareTopicAuthorizer;
     },
   ): Promise<(ShareSessionPartition & { readonly outcome: Outcome })[]> {
     const { groupId, memberId, source, isRenewAck, access } = acknowledgeContext;
@@ -198,7 +198,7 @@ export class ShareRequestHandler {
     );
   }
 
-  #checkPartitionAccess({ topicId, partition }: ShareSessionPartition, access: ShareAccessCheck): number {
+  #checkPartitionAccess({ topicId, partition }: ShareSessionPartition, access: ShareTopicAuthorizer): number {
     const topic = this.#options.image().topics.byId.get(topicId);
     if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
     const denied = access(topic.name);
@@ -229,8 +229,8 @@ function parsedBatches(
   batches: RequestedBatches,
   isRenewKnown: boolean,
   isRenewAck: boolean,
-): AcknowledgedBatch[] | null {
-  const parsed: AcknowledgedBatch[] = [];
+): AcknowledgementBatch[] | null {
+  const parsed: AcknowledgementBatch[] = [];
   let before = -1;
   for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
     const isOrdered = firstOffset <= lastOffset && firstOffset >= before;

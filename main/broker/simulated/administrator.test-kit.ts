@@ -10,19 +10,19 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 const timeoutMs = 5000;
 
 /** Sends a request to the broker that `requestIndex` selects, round-robin. */
-export type RoundRobinSend = <Q, P>(requestIndex: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
+export type RoundRobinRequestSender = <Q, P>(requestIndex: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
 
-export type ExpectedTopic = { readonly exists: boolean; readonly partitions: number } | 'unknown';
+export type ExpectedTopicState = { readonly exists: boolean; readonly partitions: number } | 'unknown';
 
 export class TopicAdminWorkload {
-  readonly expected = new Map<string, ExpectedTopic>();
+  readonly expected = new Map<string, ExpectedTopicState>();
   readonly wrong: string[] = [];
   requestCount = 0;
   unknownCount = 0;
-  readonly #send: RoundRobinSend;
+  readonly #send: RoundRobinRequestSender;
   readonly #name: string;
 
-  constructor(send: RoundRobinSend, name: string) {
+  constructor(send: RoundRobinRequestSender, name: string) {
     this.#send = send;
     this.#name = name;
   }
@@ -45,7 +45,11 @@ export class TopicAdminWorkload {
    * Runs one admin request and records the topic's expected state. After an error or timeout, that state is 'unknown'
    * and the result is false.
    */
-  async #tryOperation(name: string, after: ExpectedTopic, send: () => Promise<number | undefined>): Promise<boolean> {
+  async #tryOperation(
+    name: string,
+    after: ExpectedTopicState,
+    send: () => Promise<number | undefined>,
+  ): Promise<boolean> {
     this.requestCount++;
     const code = await send();
     if (code === ErrorCode.REQUEST_TIMED_OUT) this.unknownCount++;

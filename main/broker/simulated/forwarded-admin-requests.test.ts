@@ -2,7 +2,7 @@
 // duplicated. A client must get either its request's actual result or a timeout.
 
 import { describe, expect, test } from 'vitest';
-import { TopicAdminWorkload, type RoundRobinSend } from './administrator.test-kit.ts';
+import { TopicAdminWorkload, type RoundRobinRequestSender } from './administrator.test-kit.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 import { injectResponseFaults, type ResponseFaults, type ResponseFaultCounts } from './response-faults.test-kit.ts';
 
@@ -14,7 +14,7 @@ async function administer(seed: number, responseFaults: ResponseFaults) {
   const cluster = new SimulatedCluster(seed);
   cluster.wrapRuntime = (runtime) => injectResponseFaults(runtime, responseFaults, counts);
   await cluster.startAll();
-  const send: RoundRobinSend = (requestIndex, api, request) =>
+  const send: RoundRobinRequestSender = (requestIndex, api, request) =>
     cluster.request(1 + (requestIndex % cluster.ids.length), api, request);
   const admins = Array.from({ length: adminCount }, (_, index) => new TopicAdminWorkload(send, `admin-${index}`));
   await cluster.world.settle(Promise.all(admins.map((admin) => admin.work(topicsEach))), 3_600_000);

@@ -12,7 +12,7 @@ import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
 import type { ErrorFaultRegistry } from '../error-faults/error-faults.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { SimulatedCopier, type CopierOptions } from './simulated-copier.test-kit.ts';
+import { SimulatedCopier, type SimulatedCopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
 import { SimulatedWriter } from './simulated-writer.test-kit.ts';
 
@@ -154,7 +154,7 @@ export class SimulatedCluster {
     return new SimulatedWriter(this.#client, this.world.runtimeFor(clientNodeId).clock, this.#ids, topic, partitions);
   }
 
-  copier(options: CopierOptions): SimulatedCopier {
+  copier(options: SimulatedCopierOptions): SimulatedCopier {
     const { clock, random } = this.world.runtimeFor(clientNodeId);
     return new SimulatedCopier(this.#client, clock, random, this.#ids, options);
   }

@@ -19,7 +19,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock, Random } from '../../runtime/runtime.ts';
 import { nullOnNetworkError } from './simulated-writer.test-kit.ts';
 
-export type CopierOptions = {
+export type SimulatedCopierOptions = {
   readonly transactionalId: string;
   /**
    * The transaction protocol version. In version 1, the client sends AddPartitionsToTxn. In version 2 (KIP-890),
@@ -64,11 +64,17 @@ export class SimulatedCopier {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #ids: readonly number[];
-  readonly #options: CopierOptions;
+  readonly #options: SimulatedCopierOptions;
   readonly #producer: TransactionalProducer;
   #requestCount = 0;
 
-  constructor(client: NodeConnections, clock: Clock, random: Random, ids: readonly number[], options: CopierOptions) {
+  constructor(
+    client: NodeConnections,
+    clock: Clock,
+    random: Random,
+    ids: readonly number[],
+    options: SimulatedCopierOptions,
+  ) {
     this.#client = client;
     this.#clock = clock;
     this.#random = random;

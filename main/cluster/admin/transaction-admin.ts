@@ -14,7 +14,7 @@ import { partitionName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -177,7 +177,10 @@ export class TransactionAdmin {
   ): Promise<ReadonlyMap<string, number>> {
     const led = partitionsWithLeader(this.#client, partitions);
     const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
-      listLeaderOffsets(this.#client, leader, topics, { timestamp: offsetSpec.latest, isolationLevel }).catch(() => []),
+      listLeaderOffsets(this.#client, leader, topics, {
+        timestamp: listOffsetsSpecialTimestamps.latest,
+        isolationLevel,
+      }).catch(() => []),
     );
     return new Map(
       listed

@@ -8,7 +8,7 @@ import { ClusterError } from '../cluster-error.ts';
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
 /** A topic name and some of its partition numbers. */
-export type LeaderTopicPartitions = { readonly name: string; readonly partitions: readonly number[] };
+export type TopicPartitionNumbers = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
   /** The offset, or −1 if no record is at or after the requested timestamp. */
@@ -52,7 +52,7 @@ export function partitionsWithLeader(
 export async function sendToLeaders<Result>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-  send: (leader: number, led: readonly LeaderTopicPartitions[]) => Promise<Result>,
+  send: (leader: number, led: readonly TopicPartitionNumbers[]) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   const leaderless = byLeader.get(-1)?.[0];
@@ -81,7 +81,7 @@ export async function listOffsets(
 export async function listLeaderOffsets(
   client: ClusterClient,
   leader: number,
-  led: readonly LeaderTopicPartitions[],
+  led: readonly TopicPartitionNumbers[],
   { timestamp, isolationLevel = 0 }: ListOffsetsOptions,
 ): Promise<readonly ListedOffset[]> {
   const requested = led.map(({ name, partitions }) => ({
@@ -99,7 +99,7 @@ export async function listLeaderOffsets(
   );
 }
 
-export function groupPartitionsByTopic(partitions: readonly TopicPartition[]): readonly LeaderTopicPartitions[] {
+export function groupPartitionsByTopic(partitions: readonly TopicPartition[]): readonly TopicPartitionNumbers[] {
   return [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition }) => partition),

@@ -53,11 +53,11 @@ const checkpoint = v.object({
   topics: v.array(topicState),
 });
 
-export type PartitionState = v.InferOutput<typeof partitionState>;
-export type TopicState = v.InferOutput<typeof topicState>;
-export type Checkpoint = v.InferOutput<typeof checkpoint>;
+export type PartitionCopyState = v.InferOutput<typeof partitionState>;
+export type TopicCopyState = v.InferOutput<typeof topicState>;
+export type CopyCheckpoint = v.InferOutput<typeof checkpoint>;
 
-export const restartAdvice = 'delete the copy and start again';
+export const restartCopyAdvice = 'delete the copy and start again';
 
 /**
  * Returns a hash of the options that must stay the same when a copy is resumed: the filter, the record count, the mask
@@ -73,16 +73,17 @@ export function hashCopyOptions({ slice, masking }: CopyOptions): string {
  * Reads the checkpoint, or returns null if none has been saved. Throws ClusterError if the checkpoint is damaged or if
  * an option that `hashCopyOptions` covers has changed.
  */
-export function readCheckpoint(options: CopyOptions): Checkpoint | null {
+export function readCheckpoint(options: CopyOptions): CopyCheckpoint | null {
   const text = options.checkpoint.read();
   if (text === null) return null;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), checkpoint), text);
-  if (!parsed.success) throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', restartAdvice);
+  if (!parsed.success)
+    throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', restartCopyAdvice);
   if (parsed.output.fingerprint === hashCopyOptions(options)) return parsed.output;
   throw new ClusterError(
     'CANNOT_RESUME',
     'the copy was started with another record count, filter, set of mask paths or masking secret',
-    `resume it with the same options and secret, or ${restartAdvice}`,
+    `resume it with the same options and secret, or ${restartCopyAdvice}`,
   );
 }
 
@@ -91,7 +92,7 @@ export function readCheckpoint(options: CopyOptions): Checkpoint | null {
  * have succeeded, and each target partition's end offset shows which. Throws ClusterError if an end offset is
  * inconsistent with the checkpoint.
  */
-export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, number>): void {
+export function reconcileTopicWithTarget(state: TopicCopyState, targetEnds: ReadonlyMap<number, number>): void {
   const pending = new Map(state.pending.map((each) => [each.partition, each]));
   state.partitions = state.partitions.map((before) => {
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
@@ -104,7 +105,7 @@ export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, 
       'CANNOT_RESUME',
       `${state.topic}-${before.partition} ends at offset ${end} in the target, but the copy left it at ` +
         `${before.targetEnd}${after === undefined ? '' : ` or ${after.targetEnd}`}`,
-      restartAdvice,
+      restartCopyAdvice,
     );
   });
   state.pending = [];

@@ -2,9 +2,9 @@
 
 import type { CopyOutputs } from '../../contract/endpoints/copy.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import type { Messages } from '../messages/messages.ts';
+import type { MessageEndpointHandlers } from '../messages/messages.ts';
 
-export function copyHandlers(messages: Messages): Pick<EndpointHandlers, keyof CopyOutputs> {
+export function copyHandlers(messages: MessageEndpointHandlers): Pick<EndpointHandlers, keyof CopyOutputs> {
   return {
     'copy.read': async (input) => (await import('./read-chunk.ts')).readRange(messages, input),
     'copy.readSelected': async (input) => (await import('./read-chunk.ts')).readSelected(messages, input),

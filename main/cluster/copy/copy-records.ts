@@ -8,7 +8,13 @@ import { maskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-
 import { ClusterError } from '../cluster-error.ts';
 import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
 import { requireMaskPathsToMatch } from './check-mask-paths.ts';
-import { hashCopyOptions, readCheckpoint, recoverTopic, type Checkpoint, type TopicState } from './checkpoint.ts';
+import {
+  hashCopyOptions,
+  readCheckpoint,
+  reconcileTopicWithTarget,
+  type CopyCheckpoint,
+  type TopicCopyState,
+} from './checkpoint.ts';
 import { buildCopyResult, computeCopyTotals } from './copy-result.ts';
 import type { CopyOptions, CopyProgress, CopyResult, GroupOffset } from './copy-types.ts';
 import { SourceReader } from './source-reader.ts';
@@ -21,7 +27,7 @@ import { TopicWriter } from './topic-writer.ts';
 export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
   await requireValidOptions(options);
   const resumed = readCheckpoint(options);
-  const checkpoint: Checkpoint = resumed ?? { version: 1, fingerprint: hashCopyOptions(options), topics: [] };
+  const checkpoint: CopyCheckpoint = resumed ?? { version: 1, fingerprint: hashCopyOptions(options), topics: [] };
   const rules = options.masking?.rules ?? null;
   const reader = new SourceReader(options);
   const save = (): void => options.checkpoint.write(JSON.stringify(checkpoint));
@@ -35,7 +41,8 @@ export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
       );
       if (rules !== null) await requireMaskPathsToMatch(rules, portions, (topic) => report('checking', topic));
       save();
-    } else for (const state of checkpoint.topics) recoverTopic(state, await targetEndsOf(options, state.topic));
+    } else
+      for (const state of checkpoint.topics) reconcileTopicWithTarget(state, await targetEndsOf(options, state.topic));
     for (const state of checkpoint.topics) {
       await copyTopic(new TopicWriter(options, state, save), reader.read(state.topic, remainingRangeOf(state)), {
         save,
@@ -85,9 +92,9 @@ async function locateTopics(
   options: CopyOptions,
   reader: SourceReader,
   onTopic: (topic: string) => void,
-): Promise<TopicState[]> {
+): Promise<TopicCopyState[]> {
   const groupOffsets = groupBy(options.groupOffsets, ({ topic, partition }) => `${topic} ${partition}`);
-  const states: TopicState[] = [];
+  const states: TopicCopyState[] = [];
   for (const topic of new Set(options.topics)) {
     onTopic(topic);
     const [range, targetEnds] = [await reader.locate(topic), await targetEndsOf(options, topic)];
@@ -101,7 +108,7 @@ function initialState(
   range: ReadRange,
   targetEnds: ReadonlyMap<number, number>,
   groupOffsets: ReadonlyMap<string, readonly GroupOffset[]>,
-): TopicState {
+): TopicCopyState {
   const starts = offsetsByPartition(range.positions);
   const partitions = range.until.map(({ partition, offset: until }) => {
     const targetEnd = targetEnds.get(partition);
@@ -120,7 +127,7 @@ function initialState(
   return { topic, partitions, pending: [], matchedPaths: [], ...counts, changedSettings: {}, settingsToRestore: {} };
 }
 
-function remainingRangeOf({ partitions }: TopicState): ReadRange {
+function remainingRangeOf({ partitions }: TopicCopyState): ReadRange {
   return {
     positions: partitions.map(({ partition, next }) => ({ partition, offset: next })),
     until: partitions.map(({ partition, until }) => ({ partition, offset: until })),

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import type { TopicState } from './checkpoint.ts';
+import type { TopicCopyState } from './checkpoint.ts';
 import { buildCopyResult } from './copy-result.ts';
 
-function copiedTopic(topic: string, matchedPaths: string[]): TopicState {
+function copiedTopic(topic: string, matchedPaths: string[]): TopicCopyState {
   const offsets = { from: 0, next: 1, until: 1, targetEnd: 1 };
   const partitions = [{ partition: 0, ...offsets, copied: 1, bytes: 1, skipped: {}, groups: [] }];
   const settings = { changedSettings: {}, settingsToRestore: {} };
   return { topic, partitions, pending: [], matchedPaths, unfiltered: 0, lostOffsets: 0, ...settings };
 }
 
-const warningsOf = (paths: string[], ...topics: TopicState[]): readonly string[] =>
+const warningsOf = (paths: string[], ...topics: TopicCopyState[]): readonly string[] =>
   buildCopyResult({ version: 1, fingerprint: '', topics }, { mode: 'only', paths }, true).warnings;
 
 test('warns about a topic’s unmasked values even if the keys were masked', () => {

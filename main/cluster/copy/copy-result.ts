@@ -1,7 +1,7 @@
 // Builds the progress totals, result and warnings of a copy from its checkpoint. Pure.
 
 import { maskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
-import type { Checkpoint, PartitionState, TopicState } from './checkpoint.ts';
+import type { CopyCheckpoint, PartitionCopyState, TopicCopyState } from './checkpoint.ts';
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
 const unfilteredReason = 'the filter could not be evaluated';
@@ -9,9 +9,9 @@ const namedTopicsMax = 10;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
-export function computeCopyTotals(topics: readonly TopicState[]): Omit<CopyProgress, 'phase' | 'topic'> {
+export function computeCopyTotals(topics: readonly TopicCopyState[]): Omit<CopyProgress, 'phase' | 'topic'> {
   const partitions = topics.flatMap((topic) => topic.partitions);
-  const total = (valueOf: (partition: PartitionState) => number): number => sum(partitions.map(valueOf));
+  const total = (valueOf: (partition: PartitionCopyState) => number): number => sum(partitions.map(valueOf));
   return {
     copied: total(({ copied }) => copied),
     skipped: total(({ skipped }) => sum(Object.values(skipped))) + sum(topics.map(({ unfiltered }) => unfiltered)),
@@ -20,7 +20,7 @@ export function computeCopyTotals(topics: readonly TopicState[]): Omit<CopyProgr
   };
 }
 
-export function buildCopyResult(checkpoint: Checkpoint, rules: MaskRules | null, isComplete: boolean): CopyResult {
+export function buildCopyResult(checkpoint: CopyCheckpoint, rules: MaskRules | null, isComplete: boolean): CopyResult {
   const topics = checkpoint.topics.map(summarizeTopic);
   const { copied, skipped } = computeCopyTotals(checkpoint.topics);
   const groupOffsets = checkpoint.topics.flatMap(({ topic, partitions }) =>
@@ -35,7 +35,7 @@ export function buildCopyResult(checkpoint: Checkpoint, rules: MaskRules | null,
   return { isComplete, copied, skipped, topics, groupOffsets, warnings };
 }
 
-function summarizeTopic({ topic, partitions, unfiltered, matchedPaths, changedSettings }: TopicState): CopiedTopic {
+function summarizeTopic({ topic, partitions, unfiltered, matchedPaths, changedSettings }: TopicCopyState): CopiedTopic {
   const counts = new Map(unfiltered === 0 ? [] : [[unfilteredReason, unfiltered]]);
   for (const [reason, count] of partitions.flatMap(({ skipped }) => Object.entries(skipped))) {
     counts.set(reason, (counts.get(reason) ?? 0) + count);

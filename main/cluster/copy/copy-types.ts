@@ -2,7 +2,7 @@
 
 import type { Bridge } from '../../contract/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { Masking } from '../../serde/masking/mask-rules.ts';
+import type { MaskingSettings } from '../../serde/masking/mask-rules.ts';
 
 /** Selects the committed records to copy from each topic. All of the conditions apply together. */
 export type CopySelection = {
@@ -46,7 +46,7 @@ export type CopyOptions = {
   readonly topics: readonly string[];
   readonly slice: CopySelection;
   /** The mask rules and secret, or null for no masking. They must be the same when a copy is resumed. */
-  readonly masking: Masking | null;
+  readonly masking: MaskingSettings | null;
   /**
    * The consumer groups' committed offsets in the source. The copy translates them to target offsets and returns them,
    * and the caller must commit them.

@@ -9,10 +9,10 @@ import { PersonalFieldFinder } from '../../serde/masking/personal-fields.ts';
 import type { RecordContents } from '../../serde/masking/record-masker.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { Messages } from '../messages/messages.ts';
+import type { MessageEndpointHandlers } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createHmacHash } from './mask-secret.ts';
-import { createMasker, findRecords, maskRecord, type SourceRecord } from './read-chunk.ts';
+import { createMasker, findRecordsAtOffsets, maskRecord, type SourceRecord } from './read-chunk.ts';
 
 const sampledMax = 100;
 const shownMax = 10;
@@ -23,13 +23,16 @@ const shownLengthMax = 4000;
  */
 const previewHash = createHmacHash(randomBytes(32));
 
-export async function previewMask(messages: Messages, input: InputOf<'copy.previewMask'>): Promise<MaskPreview> {
+export async function previewMask(
+  messages: MessageEndpointHandlers,
+  input: InputOf<'copy.previewMask'>,
+): Promise<MaskPreview> {
   const { topic, places, rules } = input;
   const masker = rules && createMasker(topic, rules, previewHash);
   const sample =
     places === null
       ? await newestRecords(messages, topic)
-      : (await findRecords(messages, topic, places.slice(0, sampledMax))).records;
+      : (await findRecordsAtOffsets(messages, topic, places.slice(0, sampledMax))).records;
   const decoder = await messages.search.decoderFor(
     topic,
     sample.map(({ record }) => record),
@@ -55,7 +58,7 @@ export async function previewMask(messages: Messages, input: InputOf<'copy.previ
   };
 }
 
-async function newestRecords(messages: Messages, topic: string): Promise<readonly SourceRecord[]> {
+async function newestRecords(messages: MessageEndpointHandlers, topic: string): Promise<readonly SourceRecord[]> {
   const { positions, unanswered } = await messages.handlers()['messages.positions']({
     topic,
     partitions: null,

@@ -6,19 +6,22 @@ import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
-import { maskRulesProblem, type Masking, type MaskRules } from '../../serde/masking/mask-rules.ts';
+import { maskRulesProblem, type MaskingSettings, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import { RecordMasker, type RecordContents } from '../../serde/masking/record-masker.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { rethrowAsInvalidFilter, type Messages } from '../messages/messages.ts';
+import { rethrowAsInvalidFilter, type MessageEndpointHandlers } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createMaskHash } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
 type Skipped = CopyReadResponse['skipped'];
 
-export async function readRange(messages: Messages, input: InputOf<'copy.read'>): Promise<OutputOf<'copy.read'>> {
+export async function readRange(
+  messages: MessageEndpointHandlers,
+  input: InputOf<'copy.read'>,
+): Promise<OutputOf<'copy.read'>> {
   const read = await messages.search.committedRecords(input).catch(rethrowAsInvalidFilter);
   if (read.failedLookups > 0) throw registryError(input.topic, 'the filter needs a schema that could not be loaded');
   const { positions, atEnd, problems, gaps, scanned, scannedBytes } = read;
@@ -26,14 +29,17 @@ export async function readRange(messages: Messages, input: InputOf<'copy.read'>)
   return { ...portion, positions, atEnd, problems, gaps, scanned, scannedBytes, unfiltered: read.unfiltered };
 }
 
-export async function readSelected(messages: Messages, input: InputOf<'copy.readSelected'>): Promise<CopyReadResponse> {
-  const { records, skipped } = await findRecords(messages, input.topic, input.places);
+export async function readSelected(
+  messages: MessageEndpointHandlers,
+  input: InputOf<'copy.readSelected'>,
+): Promise<CopyReadResponse> {
+  const { records, skipped } = await findRecordsAtOffsets(messages, input.topic, input.places);
   const portion = await pack(messages, input.topic, records, input.masking);
   return { ...portion, skipped: [...skipped, ...portion.skipped] };
 }
 
-export async function findRecords(
-  messages: Messages,
+export async function findRecordsAtOffsets(
+  messages: MessageEndpointHandlers,
   topic: string,
   places: readonly PartitionOffset[],
 ): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: Skipped }> {
@@ -49,10 +55,10 @@ export async function findRecords(
 }
 
 async function pack(
-  messages: Messages,
+  messages: MessageEndpointHandlers,
   topic: string,
   records: readonly SourceRecord[],
-  masking: Masking | null,
+  masking: MaskingSettings | null,
 ): Promise<CopyReadResponse> {
   const masker = masking && createMasker(topic, masking.rules, createMaskHash(masking.secret));
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));

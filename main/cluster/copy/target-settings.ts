@@ -13,7 +13,7 @@ export type PlannedWrite = {
   readonly partitionBytes: number;
 };
 
-export type SettingChanges = {
+export type TargetConfigChanges = {
   /** Config changes that are needed only during the copy, and are reverted once the topic has been copied. */
   readonly temporary: Record<string, string>;
   readonly permanent: Record<string, string>;
@@ -35,11 +35,11 @@ export function findNeededConfigChanges(
   configs: readonly Config[],
   facts: PlannedWrite,
   nowMs: number,
-): SettingChanges {
+): TargetConfigChanges {
   const valueOf = (wanted: string): string | null => configs.find(({ name }) => name === wanted)?.value ?? null;
   const isBelow = (name: string, needed: number): boolean => Number(valueOf(name) ?? Infinity) < needed;
   const { deletes, retentionMs, retentionBytes } = parseRetentionConfigs(configs);
-  const changes: SettingChanges = { temporary: {}, permanent: {} };
+  const changes: TargetConfigChanges = { temporary: {}, permanent: {} };
   const { temporary, permanent } = changes;
   if (valueOf('message.timestamp.type') === 'LogAppendTime') temporary['message.timestamp.type'] = 'CreateTime';
   // Raise a size limit that the batch would exceed, which can happen if the source compressed the records better. The

@@ -9,7 +9,7 @@ import { pause } from '../../runtime/pause.ts';
 import { RecordPacker, unpackRecords, type PackedRecord } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetsByPartition } from '../messages/read-range.ts';
-import type { PartitionState, TopicState } from './checkpoint.ts';
+import type { PartitionCopyState, TopicCopyState } from './checkpoint.ts';
 import type { CopyOptions } from './copy-types.ts';
 import type { CopyChunk } from './source-reader.ts';
 import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts';
@@ -34,12 +34,12 @@ const settingsPropagationMs = 500;
 
 export class TopicWriter {
   readonly #options: CopyOptions;
-  readonly #state: TopicState;
+  readonly #state: TopicCopyState;
   readonly #save: () => void;
   readonly #translator: SchemaTranslator;
   #configs: readonly ConfigView[] | null = null;
 
-  constructor(options: CopyOptions, state: TopicState, save: () => void) {
+  constructor(options: CopyOptions, state: TopicCopyState, save: () => void) {
     this.#options = options;
     this.#state = state;
     this.#save = save;
@@ -168,7 +168,7 @@ function sizeOf({ record }: Entry): number {
 const totalSizeOf = (entries: readonly Entry[]): number => entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
 
 /** Returns a partition's state after its entries have been written. */
-function advance(before: PartitionState, entries: readonly Entry[]): PartitionState {
+function advance(before: PartitionCopyState, entries: readonly Entry[]): PartitionCopyState {
   const last = entries.at(-1);
   if (last === undefined) return before;
   const skipped = { ...before.skipped };
@@ -191,7 +191,7 @@ function advance(before: PartitionState, entries: readonly Entry[]): PartitionSt
 function summarizeWrite(
   batches: readonly (readonly Entry[])[],
   records: readonly PackedRecord[],
-  after: readonly PartitionState[],
+  after: readonly PartitionCopyState[],
 ): PlannedWrite {
   const times = records.map(({ timestamp }) => Number(timestamp)).filter((time) => time >= 0);
   return {

@@ -19,7 +19,7 @@ import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
  * A client's TLS certificates and key as PEM text. If `trusted` is null, the platform's trust store is used. If
  * `certificateChain` is null, the client presents no certificate.
  */
-export type ClientTls = {
+export type ClientTlsPem = {
   readonly trusted: string | null;
   readonly certificateChain: string | null;
   readonly privateKey: string | null;
@@ -31,7 +31,7 @@ export type ConnectionSettings = {
   /** Null unless the protocol uses SASL. */
   readonly credentials: SaslCredentials | null;
   /** Null unless the protocol uses TLS. */
-  readonly tls: ClientTls | null;
+  readonly tls: ClientTlsPem | null;
 };
 
 /**
@@ -62,7 +62,7 @@ type TlsInput = {
 };
 
 /** Normalizes user-supplied certificates and keys to PEM. Throws ClusterError if one is unusable. */
-export function normalizeClientTls({ authority, certificate, privateKey }: TlsInput): ClientTls {
+export function normalizeClientTls({ authority, certificate, privateKey }: TlsInput): ClientTlsPem {
   if ((certificate === null) !== (privateKey === null)) {
     throw new ClusterError(
       'HALF_A_CERTIFICATE',

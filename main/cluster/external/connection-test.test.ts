@@ -15,7 +15,7 @@ import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { ServerTlsSettings } from '../../runtime/tls.ts';
 import { createCertificatePrincipalMapper } from '../../wire/net/tls/listener-tls.ts';
 import { compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
-import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
+import type { ClientTlsPem, ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 import { acceptsTlsHandshake } from './tls-handshake.ts';
 
@@ -122,7 +122,7 @@ function run(port: number, changes: Partial<ConnectionSettings> = {}, timeoutMs 
   return testConnection({ runtime, settings: { ...settings, tls: null, ...changes }, timeoutMs, lookups });
 }
 
-const noTls: ClientTls = { trusted: null, certificateChain: null, privateKey: null };
+const noTls: ClientTlsPem = { trusted: null, certificateChain: null, privateKey: null };
 const lastOf = ({ steps }: Awaited<ReturnType<typeof run>>) => steps.at(-1);
 
 test('all stages pass when every advertised address is reachable', async () => {

@@ -87,7 +87,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
         }
         for (const chunkOfGroups of splitIntoChunks(response.groups, groupsPerRequest)) {
           const described = await describeListedGroups(client, coordinator, chunkOfGroups);
-          const offsets = await fetchListedOffsets(client, coordinator, chunkOfGroups);
+          const offsets = await fetchOffsetsOfListedGroups(client, coordinator, chunkOfGroups);
           const shared = await shareOffsetsOf(client, coordinator, chunkOfGroups, gaps);
           for (const group of chunkOfGroups) {
             const { groupId } = group;
@@ -140,7 +140,7 @@ export async function describeListedGroups(
 }
 
 /** Fetches committed offsets by group id. Share groups are skipped, because they do not commit offsets. */
-export async function fetchListedOffsets(
+export async function fetchOffsetsOfListedGroups(
   client: ClusterClient,
   coordinator: number,
   groups: readonly Listed[],

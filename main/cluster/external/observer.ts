@@ -16,7 +16,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
-import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
@@ -166,11 +166,11 @@ export class ClusterObserver {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
     );
-    const ends = await this.#offsets(all, offsetSpec.latest, gaps);
+    const ends = await this.#offsets(all, listOffsetsSpecialTimestamps.latest, gaps);
     const unknown = isFullPoll
       ? all
       : all.filter((each) => !this.#starts.has(partitionName(each.topic, each.partition)));
-    const starts = await this.#offsets(unknown, offsetSpec.earliest, gaps);
+    const starts = await this.#offsets(unknown, listOffsetsSpecialTimestamps.earliest, gaps);
     this.#starts = new Map([...(isFullPoll ? [] : this.#starts), ...starts]);
     return new Map<string, PartitionOffsetRange>(
       [...ends].map(([name, end]) => [name, { start: this.#starts.get(name) ?? null, end }]),

@@ -7,7 +7,7 @@ import { wrapTlsSocket, performTlsHandshake as connectAndShake } from '../../run
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError, type Connection, type ConnectOptions, type Network } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { ClientTls } from './connection-settings.ts';
+import type { ClientTlsPem } from './connection-settings.ts';
 
 export type PeerCertificate = {
   readonly subject: string;
@@ -29,17 +29,17 @@ type Handshake = {
  * Connects and performs the TLS handshake. Throws NetworkError if either fails, but not for an untrusted certificate,
  * which is reported in `problem`.
  */
-export async function tlsHandshake(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
+export async function tlsHandshake(where: ConnectOptions, tls: ClientTlsPem): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);
   return { socket, version: socket.getProtocol() ?? '', certificate: certificateOf(socket), problem };
 }
 
 /** Caches one context per TLS configuration, because loading the platform's trust store is slow. */
-const contexts = new WeakMap<ClientTls, SecureContext>();
+const contexts = new WeakMap<ClientTlsPem, SecureContext>();
 
 /** Throws NetworkError if the certificate or key is unusable. */
-function contextOf(tls: ClientTls): SecureContext {
+function contextOf(tls: ClientTlsPem): SecureContext {
   const known = contexts.get(tls);
   if (known !== undefined) return known;
   try {
@@ -70,7 +70,7 @@ export async function acceptsTlsHandshake(where: ConnectOptions): Promise<boolea
 }
 
 /** Wraps a network so that outgoing connections use TLS and verify the server's certificate and host name. */
-export function wrapNetworkWithTls(network: Network, tls: ClientTls): Network {
+export function wrapNetworkWithTls(network: Network, tls: ClientTlsPem): Network {
   return {
     listen: (options, onConnection) => network.listen(options, onConnection),
     tlsContext: (options) => network.tlsContext(options),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
-import { noFaults } from '../../runtime/faulty/broker-faults.ts';
+import { noBrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { faultsToApplyOnBroker, listBrokersAffectedByFault } from './fault-plan.ts';
@@ -63,10 +63,10 @@ test('disk and clock faults affect only their own broker', () => {
     links: [],
     holds: [],
     errors: [],
-    disk: { ...noFaults.disk, freeBytes: 7, syncDelayMs: 3, errors: [{ operations: ['sync'], path: 'log' }] },
+    disk: { ...noBrokerFaults.disk, freeBytes: 7, syncDelayMs: 3, errors: [{ operations: ['sync'], path: 'log' }] },
     clock: [{ offsetMs: -9, rate: 2, sinceMonotonicMs: 5 }],
   });
-  expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noFaults);
+  expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noBrokerFaults);
 });
 
 test('a hold fault is enforced only by the broker that handles the request, not by the sender', () => {
@@ -80,8 +80,8 @@ test('a hold fault is enforced only by the broker that handles the request, not 
     forMs: 1000,
   };
   const wanted = { holdId: 'fault-0', peer: 2, clientId: null, apiKey: 1, message: 'answer' };
-  expect(faultsToApplyOnBroker(1, active(hold), brokerIds)).toEqual({ ...noFaults, holds: [wanted] });
-  expect(faultsToApplyOnBroker(2, active(hold), brokerIds)).toEqual(noFaults);
+  expect(faultsToApplyOnBroker(1, active(hold), brokerIds)).toEqual({ ...noBrokerFaults, holds: [wanted] });
+  expect(faultsToApplyOnBroker(2, active(hold), brokerIds)).toEqual(noBrokerFaults);
   expect(listBrokersAffectedByFault(hold, brokerIds)).toEqual([1]);
 });
 

@@ -12,7 +12,12 @@ import {
 import { findClosestName } from '../../core/closest-name.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
+import {
+  noBrokerFaults,
+  type BrokerFaults,
+  type DiskFaults,
+  type LinkFaults,
+} from '../../runtime/faulty/broker-faults.ts';
 import { findErrorCode, findErrorFaultProblem } from './error-fault.ts';
 
 /** Returns the faults that one broker must apply, given all active faults of the cluster. */
@@ -23,7 +28,7 @@ export function faultsToApplyOnBroker(
 ): BrokerFaults {
   return faults
     .filter(({ fault }) => fault.brokerId === brokerId)
-    .reduce(withOwnFault, { ...noFaults, links: linksOf(brokerId, faults, brokerIds) });
+    .reduce(withOwnFault, { ...noBrokerFaults, links: linksOf(brokerId, faults, brokerIds) });
 }
 
 /** Returns the brokers that take part in enforcing the fault. */

@@ -6,7 +6,7 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { partitionName } from '../../core/ids.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -150,8 +150,8 @@ export class GroupAdmin {
         .filter((partition) => input.partitions?.includes(partition) ?? true)
         .map((partition) => ({ topic, partition }));
     });
-    const starts = await this.#listOffsets(requested, offsetSpec.earliest);
-    const ends = await this.#listOffsets(requested, offsetSpec.latest);
+    const starts = await this.#listOffsets(requested, listOffsetsSpecialTimestamps.earliest);
+    const ends = await this.#listOffsets(requested, listOffsetsSpecialTimestamps.latest);
     const timeMs = this.#timeOf(input.target);
     const atTimes = timeMs === null ? null : await this.#listOffsets(requested, timeMs);
     return requested.map(({ topic, partition }) => {

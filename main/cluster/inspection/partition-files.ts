@@ -2,11 +2,11 @@
 // so data may be slightly stale and files may disappear while being read.
 
 import { int64At } from '../../core/big-endian.ts';
-import type { LogFile, ReplicaLog, SegmentView } from '../../contract/endpoints/segments.ts';
+import type { LogFile, ReplicaLogView, SegmentView } from '../../contract/endpoints/segments.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { countIndexEntries, offsetIndexEntryBytes, timeIndexEntryBytes } from './index-entries.ts';
-import { readBytes, unlessMissing, withOpenFile } from './read-file.ts';
+import { readBytes, readOrFallbackIfMissing, withOpenFile } from './read-file.ts';
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
@@ -53,7 +53,9 @@ export class PartitionFiles {
   files(): readonly LogFile[] {
     return this.#disk.list(this.directory).flatMap((name) => {
       const path = `${this.directory}/${name}`;
-      return unlessMissing([], () => [{ name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) }]);
+      return readOrFallbackIfMissing([], () => [
+        { name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) },
+      ]);
     });
   }
 
@@ -65,7 +67,7 @@ export class PartitionFiles {
       .sort((a, b) => a - b);
   }
 
-  describe(brokerId: number): ReplicaLog {
+  describe(brokerId: number): ReplicaLogView {
     const files = this.files();
     const logs = files.filter((file) => segmentName.test(file.name));
     return {
@@ -143,7 +145,7 @@ export class PartitionFiles {
 
   /** Reads a small file completely. Returns null if it is missing. */
   #readWholeFile(path: string): Buffer | null {
-    return unlessMissing(null, () => Buffer.from(this.#disk.readFile(path)));
+    return readOrFallbackIfMissing(null, () => Buffer.from(this.#disk.readFile(path)));
   }
 
   #checkpoint(file: string): number | null {

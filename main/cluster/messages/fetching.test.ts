@@ -23,7 +23,7 @@ import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { ClusterClient, type TopicMetadata } from '../client/cluster-client.ts';
-import { Messages } from './messages.ts';
+import { MessageEndpointHandlers } from './messages.ts';
 
 const clientNode = 200;
 const topic = 'orders';
@@ -66,7 +66,7 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
   }
   const runtime = world.runtimeFor(clientNode);
   const client = new InterceptedClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'page' });
-  const handlers = new Messages(client, runtime).handlers();
+  const handlers = new MessageEndpointHandlers(client, runtime).handlers();
   const received = { bytes: 0 };
   world.network.onData = (_from, to, bytes) => void (received.bytes += to === clientNode ? bytes.length : 0);
   const settle = <T>(result: T | Promise<T>): Promise<T> => world.settle(Promise.resolve(result), 60_000);

@@ -1,7 +1,7 @@
 // Dates and times in filter expressions, as in `timestamp >= "2026-01-01"` or `value.at < "2026-01-01T10:00Z"`. Pure,
 // apart from the machine's time zone.
 
-import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../../serde/schemas/date-times.ts';
+import { nanosecondsPerDay, parseDateTime, parseTimeOfDay } from '../../serde/schemas/date-times.ts';
 import { parseDecimal } from '../../serde/schemas/decimals.ts';
 
 /** An IANA time zone name, or undefined for the zone of this machine. */
@@ -43,7 +43,7 @@ export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiter
 
 function precisionOf(text: string): bigint {
   const [time, seconds, fraction = ''] = /\d\d:\d\d(:\d\d)?(?:\.(\d{1,9}))?$/.exec(text) ?? [];
-  if (time === undefined) return dayNanoseconds;
+  if (time === undefined) return nanosecondsPerDay;
   if (seconds === undefined) return 60_000n * perMillisecond;
   return 10n ** BigInt(fraction === '' ? 9 : 9 - Math.max(3, fraction.length));
 }

@@ -21,7 +21,7 @@ import {
   areValuesEqual,
   filterFunctions,
   isTextValue,
-  memberOf,
+  getFilterValueMember,
   textOf,
 } from './filter-values.ts';
 
@@ -268,11 +268,11 @@ class Parser {
         if (token.kind !== 'word') throw new FilterError('a name is missing after the dot', token.at);
         this.#next += 1;
         const [of, name] = [value, token.text];
-        value = (scope) => memberOf(of(scope), name);
+        value = (scope) => getFilterValueMember(of(scope), name);
       } else if (this.#take('[') !== null) {
         const [of, index] = [value, this.#or()];
         this.#expect(']');
-        value = (scope) => memberOf(of(scope), index(scope));
+        value = (scope) => getFilterValueMember(of(scope), index(scope));
       } else return value;
     }
   }

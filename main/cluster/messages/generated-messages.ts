@@ -5,7 +5,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
 import { createMessageGenerator, type GeneratedMessage } from '../../serde/generator/message-generator.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
-import { ValueProblem } from '../../serde/schemas/value-problem.ts';
+import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -17,7 +17,7 @@ type GenerateInput = InputOf<'messages.generate'>;
 /** The number of records that are generated at a time. The engine can serve other requests between these chunks. */
 const recordsPerChunk = 250;
 
-export class GeneratedMessages {
+export class GeneratedMessageProducer {
   readonly #producer: MessageProducer;
   readonly #clock: Clock;
   /**
@@ -85,7 +85,7 @@ function withSchemaErrors<Result>(make: () => Result): Result {
   try {
     return make();
   } catch (error) {
-    if (!(error instanceof InvalidSchema || error instanceof ValueProblem)) throw error;
+    if (!(error instanceof InvalidSchema || error instanceof SchemaValueError)) throw error;
     throw new ClusterError('INVALID_SCHEMA', `no message can be generated: ${error.message}`, null, error);
   }
 }

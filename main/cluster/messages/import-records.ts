@@ -5,9 +5,9 @@ import type { InputOf } from '../../contract/contract.ts';
 import {
   type MessageOutputs,
   unknownOutcomeCodes,
-  type ProducedRecord,
+  type RecordProduceResult,
   perRecordErrorCodes,
-  type IndexedResult,
+  type IndexedProduceResult,
 } from '../../contract/endpoints/messages.ts';
 import { type PackedRecord, unpackRecords } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -29,10 +29,10 @@ export async function importRecords(
 }
 
 export function summarizeImport(
-  results: readonly ProducedRecord[],
+  results: readonly RecordProduceResult[],
   firstTold: number,
 ): MessageOutputs['messages.import'] {
-  const reportedResults: IndexedResult[] = [];
+  const reportedResults: IndexedProduceResult[] = [];
   let [refused, unconfirmed] = [0, 0];
   for (const [index, result] of results.entries()) {
     const isWritten = 'offset' in result;
@@ -49,7 +49,7 @@ export function summarizeImport(
  * Returns the error with which all records failed, or null if there is none. Errors that a single bad record can cause
  * are ignored, because later chunks of the import may still succeed.
  */
-function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
+function commonError(results: readonly RecordProduceResult[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;
   if (first === undefined || 'offset' in first || perRecordErrorCodes.has(first.code)) return null;
   const isSame = results.every((result) => !('offset' in result) && result.code === first.code);

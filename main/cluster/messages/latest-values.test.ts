@@ -10,7 +10,7 @@ import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
-import { Messages } from './messages.ts';
+import { MessageEndpointHandlers } from './messages.ts';
 
 const topic = 'accounts';
 type Entry = readonly [key: string | null, value: string | null];
@@ -36,7 +36,7 @@ async function setUp(...partitions: (readonly Entry[])[]) {
   await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] });
   const runtime = cluster.world.runtimeFor(200);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'page' });
-  const handlers = new Messages(client, runtime).handlers();
+  const handlers = new MessageEndpointHandlers(client, runtime).handlers();
 
   const start = () =>
     new LatestPerKeyScan(

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
@@ -111,7 +111,10 @@ async function logBounds(
     const found = listed.filter(({ errorCode }) => errorCode === ErrorCode.NONE);
     return new Map(found.map(({ partition, offset }) => [partition, offset]));
   };
-  const [starts, ends] = await Promise.all([offsetsAt(offsetSpec.earliest), offsetsAt(offsetSpec.latest)]);
+  const [starts, ends] = await Promise.all([
+    offsetsAt(listOffsetsSpecialTimestamps.earliest),
+    offsetsAt(listOffsetsSpecialTimestamps.latest),
+  ]);
   for (const [partition, logStartOffset] of starts) {
     const endOffset = ends.get(partition);
     if (endOffset !== undefined) bounds.set(partition, { partition, logStartOffset, endOffset });

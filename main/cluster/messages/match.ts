@@ -5,7 +5,7 @@ import { compileFilter } from './filter-expression.ts';
 import type { TimeZone } from './filter-dates.ts';
 import type { SearchableRecord } from './record-scope.ts';
 
-export type MatchQuery = { readonly text: string; readonly expression: string; readonly timeZone?: TimeZone };
+export type MessageSearchQuery = { readonly text: string; readonly expression: string; readonly timeZone?: TimeZone };
 export type MatchVerdict = 'yes' | 'no' | { readonly error: string };
 
 /** Throws FilterError if the expression is invalid. */
@@ -13,7 +13,7 @@ export function compileRecordMatcher({
   text,
   expression,
   timeZone,
-}: MatchQuery): (record: SearchableRecord) => MatchVerdict {
+}: MessageSearchQuery): (record: SearchableRecord) => MatchVerdict {
   const wanted = text.toLowerCase();
   const filter = expression.trim() === '' ? null : compileFilter(expression, timeZone);
   return (record) => {

@@ -2,7 +2,7 @@
 // many large records never have to fit in memory together.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs, ProducedRecord, UnwrittenRecord } from '../../contract/endpoints/messages.ts';
+import type { MessageOutputs, RecordProduceResult, RecordProduceFailure } from '../../contract/endpoints/messages.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import type { RecordHeader, StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -21,7 +21,7 @@ export async function copyMessages(
   producer: MessageProducer,
   partitions: readonly number[],
 ): Promise<MessageOutputs['messages.copy']> {
-  const results: ProducedRecord[] = [];
+  const results: RecordProduceResult[] = [];
   let waiting: { readonly index: number; readonly record: OutgoingRecord }[] = [];
   let bytes = 0;
   const write = async (): Promise<void> => {
@@ -36,7 +36,7 @@ export async function copyMessages(
    * The read error of each partition that could not be read. Later records of that partition fail with the cached error
    * instead of waiting for another timeout.
    */
-  const readErrors = new Map<number, UnwrittenRecord>();
+  const readErrors = new Map<number, RecordProduceFailure>();
   const lookup = reader.lookup(input.topic, input.places);
   for (const [index, position] of input.places.entries()) {
     const known = readErrors.get(position.partition);
@@ -75,7 +75,7 @@ export async function copyMessages(
 async function readStoredOrError(
   lookup: RecordLookup,
   position: RecordPosition,
-): Promise<StoredRecord | UnwrittenRecord | null> {
+): Promise<StoredRecord | RecordProduceFailure | null> {
   try {
     const found = await lookup.find(position);
     return found === null || found.batch.isControl ? null : found.record;

@@ -9,7 +9,11 @@ import { errorMessage } from '../../core/error-message.ts';
 import { encodeHeaderName } from '../../core/header-name.ts';
 import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import { type MessageOutputs, type ProducedRecord, perRecordErrorCodes } from '../../contract/endpoints/messages.ts';
+import {
+  type MessageOutputs,
+  type RecordProduceResult,
+  perRecordErrorCodes,
+} from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol/produce-errors.ts';
@@ -22,7 +26,7 @@ import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { topicIdAndSendOptions } from '../client/topic-address.ts';
-import { SendTrackingBody } from '../client/send-tracking-body.ts';
+import { TrackedRequestBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 
@@ -106,12 +110,12 @@ export class MessageProducer {
     produceOptions: ProduceOptions,
     records: readonly OutgoingRecord[],
     partitions: readonly number[],
-  ): Promise<readonly ProducedRecord[]> {
+  ): Promise<readonly RecordProduceResult[]> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
     // Records with neither a key nor a partition all go to the same partition, as with Kafka's sticky partitioner.
     const sticky = random.below(partitions.length);
-    const results: ProducedRecord[] = [];
+    const results: RecordProduceResult[] = [];
     const known = new Set(partitions);
     const byPartition = new Map<number, IndexedRecord[]>();
     for (const [index, one] of records.entries()) {
@@ -140,7 +144,11 @@ export class MessageProducer {
     return results;
   }
 
-  async #sendBatch(destination: Destination, own: readonly IndexedRecord[], results: ProducedRecord[]): Promise<void> {
+  async #sendBatch(
+    destination: Destination,
+    own: readonly IndexedRecord[],
+    results: RecordProduceResult[],
+  ): Promise<void> {
     const { partition } = destination;
     try {
       const baseOffset = await this.#send(
@@ -233,7 +241,7 @@ export class MessageProducer {
     options: SendOptions,
   ): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
-    const body = new SendTrackingBody<ProduceRequest>(request);
+    const body = new TrackedRequestBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
         return { kind: 'completed', response: await this.#client.send(leader, produceApi, body.write, options) };

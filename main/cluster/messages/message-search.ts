@@ -16,7 +16,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher } from './match.ts';
 import type { MessageReader, MessageReadOptions, RecordSelector } from './message-reader.ts';
 import { buildMessageView } from './message-view.ts';
-import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-matcher.ts';
 import { formatRecordLines } from './record-lines.ts';
 import { SchemaCache, type SchemaRegistryProvider } from './schema-cache.ts';
@@ -162,7 +162,7 @@ class Search implements RecordSelector {
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
   readonly #cache: SchemaCache;
-  readonly #table: SchemaTable;
+  readonly #table: SchemaLookupTable;
   readonly #decoder: RecordDecoder;
   #verdicts: MatchVerdictsByPartition = new Map();
   /**

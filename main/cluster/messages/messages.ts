@@ -4,7 +4,7 @@ import type { MessageOutputs, PartitionBounds, PartitionOffset } from '../../con
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -15,7 +15,7 @@ import {
   partitionsWithLeader,
 } from '../client/partition-leaders.ts';
 import { compileFilter, FilterError } from './filter-expression.ts';
-import type { GeneratedMessages } from './generated-messages.ts';
+import type { GeneratedMessageProducer } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
 import { readLatestValues } from './latest-values.ts';
 import { copyMessages } from './message-copy.ts';
@@ -25,13 +25,13 @@ import { MessageSearch } from './message-search.ts';
 import { findNewestRecordPositions } from './newest-positions.ts';
 import type { SchemaRegistryProvider } from './schema-cache.ts';
 
-export class Messages {
+export class MessageEndpointHandlers {
   readonly reader: MessageReader;
   readonly search: MessageSearch;
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #producer: MessageProducer;
-  #generated: Promise<GeneratedMessages> | null = null;
+  #generated: Promise<GeneratedMessageProducer> | null = null;
 
   constructor(client: ClusterClient, runtime: Runtime, registry: SchemaRegistryProvider = () => null) {
     this.#client = client;
@@ -68,7 +68,7 @@ export class Messages {
   }
 
   /** Loads the generator on first use, because most clusters never need it. */
-  #generator(): Promise<GeneratedMessages> {
+  #generator(): Promise<GeneratedMessageProducer> {
     this.#generated ??= import('./generated-messages.ts').then(
       (module) => new module.GeneratedMessages(this.#producer, this.#clock),
     );
@@ -81,8 +81,8 @@ export class Messages {
     const partitions = input.partitions?.filter((partition) => partition < all.length) ?? all;
     const isolationLevel = isolation === 'read_committed' ? 1 : 0;
     const [starts, ends] = await Promise.all([
-      this.#offsets(topic, partitions, offsetSpec.earliest, isolationLevel),
-      this.#offsets(topic, partitions, offsetSpec.latest, isolationLevel),
+      this.#offsets(topic, partitions, listOffsetsSpecialTimestamps.earliest, isolationLevel),
+      this.#offsets(topic, partitions, listOffsetsSpecialTimestamps.latest, isolationLevel),
     ]);
     // Omit partitions whose leader did not respond. Otherwise they would look empty or fully read.
     const bounds = partitions.flatMap((partition): PartitionBounds[] => {

@@ -10,7 +10,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
-import { Messages } from './messages.ts';
+import { MessageEndpointHandlers } from './messages.ts';
 
 const clientNode = 200;
 const apiKeyOffset = 4;
@@ -47,7 +47,7 @@ async function clusterWithBlockableLeader(seed: number) {
   };
   const bootstrap = [1, 2].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'page' });
-  return { world, leaderPort, client, messages: new Messages(client, runtime).handlers() };
+  return { world, leaderPort, client, messages: new MessageEndpointHandlers(client, runtime).handlers() };
 }
 
 const one: InputOf<'messages.produce'> = {

@@ -6,7 +6,7 @@ import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import type { DecodeResult } from '../../serde/decoders/decoders.ts';
-import { decodeWithSchemaLookup, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
+import { decodeWithSchemaLookup, type SchemaLookupResult } from '../../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   type RecordPart,
@@ -22,12 +22,15 @@ import { decodeInternalRecord } from './internal-records.ts';
  * The results of schema registry lookups for a topic's keys or values. `known` has the result for each schema that was
  * looked up. `others`, if set, is the fallback result for all other schemas.
  */
-export type SchemaLookupResults = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
+export type SchemaLookupResults = {
+  readonly known: Map<SchemaReference, SchemaLookupResult>;
+  others: SchemaLookupResult | null;
+};
 /**
  * The schema lookup results for a topic's keys and values. It is plain data, so that it can be sent to the worker
  * thread.
  */
-export type SchemaTable = Readonly<Record<RecordPart, SchemaLookupResults>>;
+export type SchemaLookupTable = Readonly<Record<RecordPart, SchemaLookupResults>>;
 export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
 
 export const emptyDecodedKeyAndValue: MessageView['decoded'] = {
@@ -40,19 +43,19 @@ export const recordParts = ['key', 'value'] as const;
 /** `missingSchemas` stops collecting once it has found this many key schemas or this many value schemas. */
 const missingMax = 50;
 const automatic = { id: 'auto', schema: null };
-const noRegistry: SchemaLookup = {
+const noRegistry: SchemaLookupResult = {
   status: 'no-registry',
   reason: 'it starts with a schema id, but no schema registry is known for this cluster',
 };
 
-export function noRegistrySchemaTable(): SchemaTable {
+export function noRegistrySchemaTable(): SchemaLookupTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
 export class RecordDecoder {
   readonly #topic: string;
   readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
-  readonly #schemas: SchemaTable;
+  readonly #schemas: SchemaLookupTable;
 
   constructor(topic: string, choices?: DecoderChoices, schemas = noRegistrySchemaTable()) {
     this.#topic = topic;
@@ -192,7 +195,7 @@ export class RecordDecoder {
    * Returns the result of the registry lookup for a schema, or else the fallback result in `others`. Returns null if
    * the schema still needs a lookup.
    */
-  lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
+  lookup(part: RecordPart, reference: SchemaReference): SchemaLookupResult | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;
   }

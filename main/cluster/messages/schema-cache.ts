@@ -3,14 +3,14 @@
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
+import type { SchemaLookupResult } from '../../serde/decoders/registry-decoder.ts';
 import type { RecordPart, SchemaReference } from '../../serde/decoders/schema-reference.ts';
 import { ClusterError } from '../cluster-error.ts';
 import {
   type MissingSchemas,
   type SchemaLookupResults,
   recordParts,
-  type SchemaTable,
+  type SchemaLookupTable,
   noRegistrySchemaTable,
 } from './record-decoder.ts';
 
@@ -20,7 +20,7 @@ export type SchemaRegistryProvider = () => Pick<EndpointHandlers, 'schemas.resol
 type Entry = {
   readonly subject: string;
   readonly reference: SchemaReference;
-  readonly lookup: SchemaLookup;
+  readonly lookup: SchemaLookupResult;
   readonly expiresMs: number;
 };
 
@@ -42,7 +42,7 @@ const concurrentLookupsMax = 8;
  * can contain any number of ids, which would flood the registry.
  */
 const unknownPerReadMax = 100;
-const tooManyUnknown: SchemaLookup = {
+const tooManyUnknown: SchemaLookupResult = {
   status: 'unknown',
   reason: `its schema was not looked up, because ${unknownPerReadMax} other ids are not in the registry`,
 };
@@ -63,7 +63,7 @@ export class SchemaCache {
    * Returns a table of the cached schema lookups for a topic. A read keeps its own table, so eviction from the cache
    * does not affect a read in progress.
    */
-  tableFor(topic: string): SchemaTable {
+  tableFor(topic: string): SchemaLookupTable {
     if (this.#source() === null) return noRegistrySchemaTable();
     const nowMs = this.#clock.monotonicMs();
     const schemasOf = (part: RecordPart): SchemaLookupResults => {
@@ -80,7 +80,7 @@ export class SchemaCache {
    * Looks up the missing schemas and stores the results, including failures, in `table`. After many failed or unknown
    * lookups, it sets a fallback result for the remaining schemas instead.
    */
-  async resolve(topic: string, table: SchemaTable, missing: MissingSchemas): Promise<void> {
+  async resolve(topic: string, table: SchemaLookupTable, missing: MissingSchemas): Promise<void> {
     await Promise.all(
       recordParts.map((part) => this.#resolvePart(`${topic}-${part}`, table[part], [...missing[part]])),
     );
@@ -111,7 +111,7 @@ export class SchemaCache {
     }
   }
 
-  async #request(subject: string, reference: SchemaReference): Promise<SchemaLookup> {
+  async #request(subject: string, reference: SchemaReference): Promise<SchemaLookupResult> {
     const registry = this.#source();
     if (registry === null) return { status: 'failed', reason: 'the schema registry has stopped' };
     try {
@@ -124,7 +124,7 @@ export class SchemaCache {
     }
   }
 
-  #remember(subject: string, reference: SchemaReference, lookup: SchemaLookup): void {
+  #remember(subject: string, reference: SchemaReference, lookup: SchemaLookupResult): void {
     const key = `${reference} ${subject}`;
     const expiresMs = this.#clock.monotonicMs() + (lookup.status === 'found' ? foundTtlMs : notFoundTtlMs);
     this.#evict(key);
@@ -143,6 +143,6 @@ export class SchemaCache {
   }
 }
 
-function sizeOf(lookup: SchemaLookup): number {
+function sizeOf(lookup: SchemaLookupResult): number {
   return lookup.status === 'found' ? lookup.schema.text.length : 0;
 }

@@ -5,8 +5,8 @@ import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
-import { compileRecordMatcher, type MatchQuery, type MatchVerdict } from './match.ts';
-import { type MissingSchemas, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { compileRecordMatcher, type MessageSearchQuery, type MatchVerdict } from './match.ts';
+import { type MissingSchemas, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
 
 /** Whole batches of one partition, starting with the batch that contains `fromOffset`. */
@@ -16,11 +16,11 @@ export type PartitionBatches = {
   readonly records: Uint8Array;
 };
 
-export type MatchRequest = MatchQuery & {
+export type MatchRequest = MessageSearchQuery & {
   readonly id: number;
   readonly topic: string;
   readonly decoders: DecoderChoices | undefined;
-  readonly schemas: SchemaTable;
+  readonly schemas: SchemaLookupTable;
   readonly pieces: readonly PartitionBatches[];
   /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;

@@ -20,7 +20,7 @@ import {
 import { isIpAddress } from '../../core/ip-address.ts';
 
 /** A certificate and its key, as PEM text. */
-export type Certificate = {
+export type CertificateWithKey = {
   readonly certificate: string;
   /** In PKCS #8 format, which Kafka requires. */
   readonly privateKey: string;
@@ -33,7 +33,7 @@ const keyAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as 
 const serialBytes = 16;
 
 /** Creates a CA that can sign broker and client certificates, but not intermediate CAs. */
-export async function createAuthority(subject: string, validity: ValidityPeriod): Promise<Certificate> {
+export async function createAuthority(subject: string, validity: ValidityPeriod): Promise<CertificateWithKey> {
   const keys = await newKeys();
   const { notBefore, notAfter } = dates(validity);
   const certificate = await X509CertificateGenerator.createSelfSigned({
@@ -59,7 +59,10 @@ export type CertificateRequest = ValidityPeriod & {
   readonly hosts: readonly string[];
 };
 
-export async function issueCertificate(authority: Certificate, request: CertificateRequest): Promise<Certificate> {
+export async function issueCertificate(
+  authority: CertificateWithKey,
+  request: CertificateRequest,
+): Promise<CertificateWithKey> {
   const keys = await newKeys();
   const { notBefore, notAfter } = dates(request);
   const issuer = new X509Certificate(authority.certificate);
@@ -112,7 +115,7 @@ function importKey(pem: string) {
   return cryptoProvider.get().subtle.importKey('pkcs8', der, keyAlgorithm, false, ['sign']);
 }
 
-async function pemOf(certificate: X509Certificate, keys: Keys): Promise<Certificate> {
+async function pemOf(certificate: X509Certificate, keys: Keys): Promise<CertificateWithKey> {
   const key = await cryptoProvider.get().subtle.exportKey('pkcs8', keys.privateKey);
   return {
     certificate: `${certificate.toString('pem')}\n`,

@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { brokerCertificateSubject } from './secured-access.ts';
-import type { Certificate, CertificateDetails, ValidityPeriod } from './certificates.ts';
+import type { CertificateWithKey, CertificateDetails, ValidityPeriod } from './certificates.ts';
 
 /** The TLS files in `DIR/highwater/tls`, or in the directory given to `highwater certs`. */
 export class TlsDirectory {
@@ -138,7 +138,7 @@ export async function issueClientCertificates(options: CertificateSetupOptions):
   return missing;
 }
 
-function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
+function authorityOf(disk: Disk, directory: TlsDirectory): CertificateWithKey {
   if (!disk.exists(directory.authorityKeyFile)) {
     throw new ClusterError(
       'CERTIFICATE_KEY_MISSING',
@@ -183,7 +183,7 @@ export async function createCertificates(options: CertificateSetupOptions): Prom
   return { outcome: 'made', brokerEndsMs: await issueAll(options, authority) };
 }
 
-async function issueAll(options: CertificateSetupOptions, authority: Certificate): Promise<number> {
+async function issueAll(options: CertificateSetupOptions, authority: CertificateWithKey): Promise<number> {
   const { disk, clock, directory, hosts = [], clients = [] } = options;
   const { issueCertificate } = await import('./certificates.ts');
   const valid = validity(clock, certificateDays);
@@ -197,7 +197,7 @@ async function issueAll(options: CertificateSetupOptions, authority: Certificate
 
 async function issueClient(
   { disk, directory }: CertificateSetupOptions,
-  authority: Certificate,
+  authority: CertificateWithKey,
   name: string,
   valid: ValidityPeriod,
 ): Promise<void> {

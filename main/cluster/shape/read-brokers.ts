@@ -1,10 +1,10 @@
 // Reads the brokers of a cluster, their settings and log directories, and the controller quorum.
 
 import {
-  shapeBrokerSettings,
+  clusterShapeBrokerSettingNames,
   type ClusterShape,
-  type ShapeBroker,
-  type ShapeLogDir,
+  type ClusterShapeBroker,
+  type ClusterShapeLogDir,
 } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -17,7 +17,7 @@ import { configResourceType, toConfigValuesByName } from '../admin/config-views.
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum } from '../quorum/quorum-admin.ts';
-import type { ShapeGaps } from './shape-gaps.ts';
+import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 /** The first version of DescribeCluster that can list fenced brokers. */
 const fencedBrokersMinVersion = 2;
@@ -36,9 +36,9 @@ const leaderlessErrors: ReadonlySet<string> = new Set([
   'NOT_CONTROLLER',
 ]);
 
-export type BrokerWithoutLogDirs = Omit<ShapeBroker, 'logDirs'>;
+export type BrokerWithoutLogDirs = Omit<ClusterShapeBroker, 'logDirs'>;
 export type ReplicaSize = { readonly topic: string; readonly partition: number; readonly sizeBytes: number };
-export type LogDirContents = { readonly dir: ShapeLogDir; readonly replicas: readonly ReplicaSize[] };
+export type LogDirContents = { readonly dir: ClusterShapeLogDir; readonly replicas: readonly ReplicaSize[] };
 
 /**
  * Reads all brokers with their settings. Metadata lists only live brokers, so those that are down are taken from
@@ -47,7 +47,7 @@ export type LogDirContents = { readonly dir: ShapeLogDir; readonly replicas: rea
 export async function readBrokers(
   client: ClusterClient,
   metadata: MetadataResponse,
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<readonly BrokerWithoutLogDirs[]> {
   const live = await Promise.all(
     metadata.brokers.map(async ({ nodeId: id, rack }): Promise<BrokerWithoutLogDirs> => {
@@ -77,10 +77,12 @@ export async function readBrokers(
 async function readSettings(
   client: ClusterClient,
   id: number,
-  gaps: ShapeGaps,
-): Promise<Pick<ShapeBroker, 'settings' | 'isUnreachable'>> {
+  gaps: MissingClusterDataCollector,
+): Promise<Pick<ClusterShapeBroker, 'settings' | 'isUnreachable'>> {
   const resourceType = configResourceType.broker;
-  const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
+  const resources = [
+    { resourceType, resourceName: String(id), configurationKeys: [...clusterShapeBrokerSettingNames] },
+  ];
   const subject = `broker ${id}`;
   const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
     // This is the first request that is addressed to a specific broker. If it times out, mark the broker as
@@ -93,14 +95,14 @@ async function readSettings(
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
   if (!gaps.checkErrorCode('broker-settings', errorCode, subject)) return { settings: null };
   // Filter the configs again, because some Kafka-compatible services ignore `configurationKeys`.
-  const requested = configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name));
+  const requested = configs.filter(({ name }) => clusterShapeBrokerSettingNames.some((each) => each === name));
   return { settings: toConfigValuesByName(requested) };
 }
 
 /** Returns the log directories by broker id. A broker that does not report them is omitted. */
 export async function readLogDirs(
   client: ClusterClient,
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<ReadonlyMap<number, readonly LogDirContents[]>> {
   const byBroker = new Map<number, readonly LogDirContents[]>();
   const read = async (id: number): Promise<void> => {
@@ -132,7 +134,7 @@ export async function readLogDirs(
 
 export async function readQuorum(
   client: ClusterClient,
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<Pick<ClusterShape, 'quorum' | 'isQuorumUnreachable'>> {
   try {
     const { leaderId, highWatermark, replicas } = await describeQuorum(client);

@@ -2,7 +2,7 @@
 // is never sent: on a cluster that has no `__consumer_offsets` yet, that request would create the topic.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
-import type { ShapeGroup, ShapeOffset } from '../../contract/cluster-shape.ts';
+import type { ClusterShapeGroup, ClusterShapeGroupOffset } from '../../contract/cluster-shape.ts';
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -12,11 +12,11 @@ import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { describeListedGroups, fetchListedOffsets } from '../external/observed-groups.ts';
+import { describeListedGroups, fetchOffsetsOfListedGroups } from '../external/observed-groups.ts';
 import { extractCommittedOffsets } from '../groups/committed-offsets.ts';
 import { nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
 import { fetchShareOffsets } from '../groups/share-offsets.ts';
-import type { ShapeGaps } from './shape-gaps.ts';
+import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const groupsPerRequest = 500;
 /** The bit that represents the Describe operation in an `authorizedOperations` bit field. */
@@ -29,12 +29,15 @@ const unusedGroup = 'highwater-check-unused-group';
 type Listed = ListGroupsResponse['groups'][number];
 
 /** Returns the groups sorted by id. The client must have the metadata of all topics. */
-export async function readGroups(client: ClusterClient, gaps: ShapeGaps): Promise<readonly ShapeGroup[]> {
+export async function readGroups(
+  client: ClusterClient,
+  gaps: MissingClusterDataCollector,
+): Promise<readonly ClusterShapeGroup[]> {
   if (client.topic(offsetsTopic)?.partitions.some(({ leader }) => leader < 0) === true) {
     gaps.add('groups', `a partition of ${offsetsTopic} has no leader, so its groups are not listed`);
   }
   // Deduplicate the groups by id, because two brokers can list the same group while its coordinator moves.
-  const groups = new Map<string, ShapeGroup>();
+  const groups = new Map<string, ClusterShapeGroup>();
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
       const subject = `broker ${coordinator}`;
@@ -52,13 +55,13 @@ async function readChunk(
   client: ClusterClient,
   coordinator: number,
   listed: readonly Listed[],
-  gaps: ShapeGaps,
-): Promise<readonly ShapeGroup[]> {
+  gaps: MissingClusterDataCollector,
+): Promise<readonly ClusterShapeGroup[]> {
   const ids = listed.map(({ groupId }) => groupId);
   const described = await gaps.attempt('group-members', ids, describeListedGroups(client, coordinator, listed));
   const offsetsByGroup = await readGroupOffsets(client, coordinator, listed, gaps);
   const partitionCount = client.topic(offsetsTopic)?.partitions.length ?? 0;
-  return listed.map(({ groupId, groupType, protocolType, groupState }): ShapeGroup => {
+  return listed.map(({ groupId, groupType, protocolType, groupState }): ClusterShapeGroup => {
     const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, detail = null } = described?.get(groupId) ?? {};
     const known = described !== null && gaps.checkErrorCode('group-members', errorCode, groupId) ? detail : null;
     const members = known?.members ?? [];
@@ -81,7 +84,7 @@ async function readChunk(
   });
 }
 
-function mergeAssignments(members: readonly GroupMemberDetail[]): ShapeGroup['assignment'] {
+function mergeAssignments(members: readonly GroupMemberDetail[]): ClusterShapeGroup['assignment'] {
   const assigned = members.flatMap(({ assignment }) => assignment);
   return [...groupBy(assigned, ({ topic }) => topic)].map(([topic, own]) => ({
     topic,
@@ -93,13 +96,17 @@ async function readGroupOffsets(
   client: ClusterClient,
   coordinator: number,
   listed: readonly Listed[],
-  gaps: ShapeGaps,
-): Promise<ReadonlyMap<string, readonly ShapeOffset[]>> {
-  const byGroup = new Map<string, readonly ShapeOffset[]>();
+  gaps: MissingClusterDataCollector,
+): Promise<ReadonlyMap<string, readonly ClusterShapeGroupOffset[]>> {
+  const byGroup = new Map<string, readonly ClusterShapeGroupOffset[]>();
   const shareIds = listed.filter(({ protocolType }) => protocolType === 'share').map(({ groupId }) => groupId);
   const otherIds = listed.filter(({ protocolType }) => protocolType !== 'share').map(({ groupId }) => groupId);
   const names = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
-  const committed = await gaps.attempt('group-offsets', otherIds, fetchListedOffsets(client, coordinator, listed));
+  const committed = await gaps.attempt(
+    'group-offsets',
+    otherIds,
+    fetchOffsetsOfListedGroups(client, coordinator, listed),
+  );
   for (const [groupId, response] of committed ?? []) {
     const { errorCode, offsets } = extractCommittedOffsets(response, (topicId) => names.get(topicId) ?? null);
     if (!gaps.checkErrorCode('group-offsets', errorCode, groupId)) continue;
@@ -121,7 +128,7 @@ async function readGroupOffsets(
  * Adds an entry to `gaps` if ACLs may hide groups from the user. Without Describe permission on the cluster, ListGroups
  * returns only the groups that the user may describe, and reports no error.
  */
-export async function detectHiddenGroups(client: ClusterClient, gaps: ShapeGaps): Promise<void> {
+export async function detectHiddenGroups(client: ClusterClient, gaps: MissingClusterDataCollector): Promise<void> {
   // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.
   const cluster = await client
     .sendToAny(describeClusterApi, { includeClusterAuthorizedOperations: true })

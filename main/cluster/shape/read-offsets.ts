@@ -3,11 +3,11 @@
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
-import type { ShapeGaps } from './shape-gaps.ts';
+import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const partitionsPerRequest = 5000;
 const timeoutMs = 30_000;
@@ -28,7 +28,11 @@ export type FoundOffsets = ReadonlyMap<string, { readonly offset: number; readon
 export async function readOffsets<Part extends string>(
   client: ClusterClient,
   queries: readonly OffsetQuery[],
-  { gaps, part, isolationLevel = 0 }: { gaps: ShapeGaps<Part>; part: NoInfer<Part>; isolationLevel?: number },
+  {
+    gaps,
+    part,
+    isolationLevel = 0,
+  }: { gaps: MissingClusterDataCollector<Part>; part: NoInfer<Part>; isolationLevel?: number },
 ): Promise<FoundOffsets> {
   const found = new Map<string, { offset: number; timestamp: number }>();
   const request = async (leader: number, chunk: readonly OffsetQuery[]): Promise<void> => {
@@ -39,7 +43,10 @@ export async function readOffsets<Part extends string>(
       partitions: own.map(({ partition, timestamp }) => ({ partitionIndex: partition, timestamp })),
     }));
     const body = (version: number) => {
-      if (version < maxTimestampMinVersion && chunk.some(({ timestamp }) => timestamp === offsetSpec.maxTimestamp)) {
+      if (
+        version < maxTimestampMinVersion &&
+        chunk.some(({ timestamp }) => timestamp === listOffsetsSpecialTimestamps.maxTimestamp)
+      ) {
         throw new UnsupportedVersionError('this cluster does not report the largest timestamp of a partition');
       }
       return { replicaId: -1, isolationLevel, topics, timeoutMs };

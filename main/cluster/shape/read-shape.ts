@@ -4,24 +4,24 @@
 // Only the first Metadata request must succeed. After any other failure, the affected data is null or omitted, and the
 // snapshot's `gaps` lists what is missing and why.
 
-import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterDataKind } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 import { kafkaInternalTopics } from '../../core/internal-topics.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
 import { detectHiddenGroups, readGroups } from './read-groups.ts';
 import { readOffsets } from './read-offsets.ts';
 import { detectHiddenTopics, readIsElrEnabled, readTopics } from './read-topics.ts';
-import { ShapeGaps } from './shape-gaps.ts';
+import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
  * The parts of a ClusterShape that `resampleCluster` reads again. It discards the earlier `gaps` entries of these
  * parts.
  */
-const sampledParts: ReadonlySet<ShapePart> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
+const sampledParts: ReadonlySet<ClusterDataKind> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
 
 export type ClusterSnapshot = {
   readonly shape: ClusterShape;
@@ -37,7 +37,7 @@ export type ClusterSnapshot = {
  * its connection for seconds. Throws ClusterError if no broker responds.
  */
 export async function readCluster(client: ClusterClient, clock: Clock): Promise<ClusterSnapshot> {
-  const gaps = new ShapeGaps();
+  const gaps = new MissingClusterDataCollector();
   const metadata = await client.metadata(metadataTimeoutMs);
   const quorum = await readQuorum(client, gaps);
   const brokers = await readBrokers(client, metadata, gaps);
@@ -58,7 +58,7 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
 
 /** Reads the offsets, groups and sizes again. Placement and settings are kept from `earlier`. */
 export function resampleCluster(client: ClusterClient, clock: Clock, earlier: ClusterShape): Promise<ClusterSnapshot> {
-  const gaps = new ShapeGaps();
+  const gaps = new MissingClusterDataCollector();
   for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
   return sample(client, clock, earlier, gaps);
 }
@@ -71,7 +71,7 @@ async function sample(
   client: ClusterClient,
   clock: Clock,
   structure: Structure,
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<ClusterSnapshot> {
   const offsetsAt = (timestamp: number) => {
     const queries = structure.topics.flatMap(({ name, partitions }) =>
@@ -82,10 +82,13 @@ async function sample(
   // The order of these reads matters: log start offsets, then committed offsets, then log end offsets. All three
   // advance between requests. In another order, a healthy group could appear to be before the log start or beyond the
   // log end.
-  const starts = await offsetsAt(offsetSpec.earliest);
+  const starts = await offsetsAt(listOffsetsSpecialTimestamps.earliest);
   const readWallMs = clock.wallMs();
   const groups = await readGroups(client, gaps);
-  const [ends, logDirs] = await Promise.all([offsetsAt(offsetSpec.latest), readLogDirs(client, gaps)]);
+  const [ends, logDirs] = await Promise.all([
+    offsetsAt(listOffsetsSpecialTimestamps.latest),
+    readLogDirs(client, gaps),
+  ]);
   const sizes = new Map<string, number>();
   for (const { topic, partition, sizeBytes } of [...logDirs.values()].flat().flatMap(({ replicas }) => replicas)) {
     const key = partitionName(topic, partition);

@@ -1,7 +1,7 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
-import type { ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
@@ -16,7 +16,7 @@ import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages
 import { configResourceType, toConfigView, toConfigValuesByName } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import type { ShapeGaps } from './shape-gaps.ts';
+import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const timeoutMs = 30_000;
 const topicsPerRequest = 1000;
@@ -37,8 +37,8 @@ const pagesMax = 500;
 const unusedTopic = 'highwater-check-unused-topic';
 
 type Described = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
-type TopicSettings = Pick<ShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
-type Move = NonNullable<ShapePartition['move']>;
+type TopicSettings = Pick<ClusterShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
+type Move = NonNullable<ClusterShapePartition['move']>;
 
 /**
  * Returns the topics sorted by name, without offsets and sizes. Pass false for `canListMoves` if no controller
@@ -48,8 +48,8 @@ export async function readTopics(
   client: ClusterClient,
   metadata: MetadataResponse,
   canListMoves: boolean,
-  gaps: ShapeGaps,
-): Promise<readonly ShapeTopic[]> {
+  gaps: MissingClusterDataCollector,
+): Promise<readonly ClusterShapeTopic[]> {
   const listed = metadata.topics
     .flatMap(({ name, topicId, errorCode, isInternal, partitions }) =>
       name !== null && gaps.checkErrorCode('topics', errorCode, name)
@@ -62,7 +62,7 @@ export async function readTopics(
   const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
   const names = listed.map(({ name }) => name);
   const settings = await readSettings(client, names, gaps);
-  return listed.map(({ name, topicId, isInternal, partitions }): ShapeTopic => {
+  return listed.map(({ name, topicId, isInternal, partitions }): ClusterShapeTopic => {
     const { explicitSettings = null, effectiveSettings = null } = settings.get(name) ?? {};
     const minimum = Number(effectiveSettings?.['min.insync.replicas']);
     const unclean = effectiveSettings?.['unclean.leader.election.enable'];
@@ -79,7 +79,7 @@ export async function readTopics(
       allowsUncleanElection: unclean === undefined ? null : isTrueSetting(unclean),
       partitions: partitions
         .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
-        .map((fromMetadata): ShapePartition => {
+        .map((fromMetadata): ClusterShapePartition => {
           const key = partitionName(name, fromMetadata.partitionIndex);
           const detailed = described?.get(key);
           // Take the ISR and the eligible leader replicas from the same response, because a replica can move between
@@ -137,7 +137,7 @@ async function readMoves(client: ClusterClient): Promise<ReadonlyMap<string, Mov
 async function readSettings(
   client: ClusterClient,
   names: readonly string[],
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<ReadonlyMap<string, TopicSettings>> {
   const settings = new Map<string, TopicSettings>();
   for (const chunk of splitIntoChunks(names, topicsPerRequest)) {
@@ -168,7 +168,7 @@ async function readSettings(
 export async function detectHiddenTopics(
   client: ClusterClient,
   unlisted: readonly string[],
-  gaps: ShapeGaps,
+  gaps: MissingClusterDataCollector,
 ): Promise<void> {
   const topics = [unusedTopic, ...unlisted.slice(0, topicsPerRequest)].map((name) => ({ name }));
   const request = client.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
@@ -184,7 +184,10 @@ export async function detectHiddenTopics(
  * Whether eligible leader replicas (KIP-966) are enabled, or null if the request fails. A cluster that reports no
  * features is too old to support them.
  */
-export async function readIsElrEnabled(client: ClusterClient, gaps: ShapeGaps): Promise<boolean | null> {
+export async function readIsElrEnabled(
+  client: ClusterClient,
+  gaps: MissingClusterDataCollector,
+): Promise<boolean | null> {
   const request = client.sendToAny(apiVersionsApi, { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' });
   const response = await gaps.attempt('eligible-leaders', [], request);
   if (response === null || !gaps.checkErrorCode('eligible-leaders', response.errorCode)) return null;

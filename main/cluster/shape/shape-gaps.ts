@@ -1,12 +1,12 @@
 // Collects the kinds of cluster data that could not be read, such as topic settings or group offsets. There is one
 // entry for each combination of kind (`part`) and reason.
 
-import type { ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
+import type { MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { isAuthorizationError } from '../cluster-error.ts';
 
-export class ShapeGaps<Part extends string = ShapePart> {
+export class MissingClusterDataCollector<Part extends string = ClusterDataKind> {
   readonly #gaps = new Map<string, { part: Part; reason: string; subjects: Set<string> }>();
 
   add(part: Part, reason: string, subjects: Iterable<string> = []): void {
@@ -32,7 +32,7 @@ export class ShapeGaps<Part extends string = ShapePart> {
     }
   }
 
-  list(): readonly ShapeGap<Part>[] {
+  list(): readonly MissingClusterData<Part>[] {
     return [...this.#gaps.values()].map(({ part, reason, subjects }) => ({
       part,
       reason,

@@ -8,7 +8,7 @@ import type { JournalEntry } from '../../core/journal.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { BrokerStatus } from '../view/known-broker.ts';
+import type { BrokerProcessStatus } from '../view/known-broker.ts';
 import { BrokerProcess, type ProcessState } from './broker-process.ts';
 import type { TopologyBroker } from './topology.ts';
 
@@ -79,7 +79,7 @@ export class SupervisedBroker {
     return this.isAlive ? this.#metricsPort : null;
   }
 
-  get status(): BrokerStatus {
+  get status(): BrokerProcessStatus {
     return {
       process: this.#process?.state ?? 'stopped',
       pid: this.#process?.isAlive === true ? this.#process.pid : null,

@@ -4,7 +4,7 @@
 import type { UncleanElectionPrediction } from '../../contract/endpoints/topics.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { listOffsetsApi, offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
@@ -39,7 +39,10 @@ export async function estimateUncleanElectionLosses(
   await Promise.all(
     [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, some]) => {
       if (brokerId === null) return;
-      const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: offsetSpec.latest }));
+      const partitions = some.map(({ partition }) => ({
+        partitionIndex: partition,
+        timestamp: listOffsetsSpecialTimestamps.latest,
+      }));
       const request = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
       // If the request fails, the data loss is reported as unknown. Some clusters reject the debugging replica id.
       const response = await client.send(brokerId, listOffsetsApi, request, { timeoutMs }).catch(() => null);

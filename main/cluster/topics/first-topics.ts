@@ -9,7 +9,7 @@ import { pollUntil } from '../client/poll-until.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { FirstTopic } from './first-topic.ts';
 
-export type StartupTopics = {
+export type StartupTopicOptions = {
   readonly topics?: readonly FirstTopic[];
   /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
   readonly offsetsTopic?: boolean;
@@ -38,7 +38,7 @@ export class TopicCreationError extends ClusterError {
 export async function createStartupTopics(
   runtime: Runtime,
   bootstrap: Bootstrap,
-  { topics = [], offsetsTopic = false }: StartupTopics,
+  { topics = [], offsetsTopic = false }: StartupTopicOptions,
 ): Promise<readonly string[]> {
   if (topics.length === 0 && !offsetsTopic) return [];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });

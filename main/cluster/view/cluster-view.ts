@@ -23,9 +23,9 @@ import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
+import { EventBuffer, type RetainedEventCategory } from './event-buffer.ts';
 import { updateKnownGroup, type KnownCommit, type KnownGroup } from './known-group.ts';
-import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
+import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
   advanceStalledLeaderOffsets,
   lastKnownHighWatermark,
@@ -154,7 +154,7 @@ export class ClusterViewState {
   }
 
   /** Returns the retained quorum or group events, such as elections and rebalances, oldest first. */
-  rareEvents(family: RareEventCategory): readonly JournalEvent[] {
+  rareEvents(family: RetainedEventCategory): readonly JournalEvent[] {
     return this.#events.rare(family);
   }
 
@@ -167,7 +167,7 @@ export class ClusterViewState {
     this.#factsChanged = true;
   }
 
-  setProcess(facts: BrokerIdentity, status: BrokerStatus): void {
+  setProcess(facts: BrokerIdentity, status: BrokerProcessStatus): void {
     const { id } = facts;
     const broker = this.#brokers.get(id);
     if (broker === undefined) this.#brokers.set(id, new KnownBroker(facts, status));

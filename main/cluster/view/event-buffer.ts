@@ -5,13 +5,13 @@ import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts
 
 /** Quorum and group events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
-export type RareEventCategory = keyof typeof rareEventsMax;
+export type RetainedEventCategory = keyof typeof rareEventsMax;
 /** The maximum number of events in one delta. If there are more, the oldest are dropped. */
 const pendingEventsMax = 500;
 
 export class EventBuffer {
   readonly #newest: JournalEvent[] = [];
-  readonly #rare: Record<RareEventCategory, JournalEvent[]> = { quorum: [], group: [] };
+  readonly #rare: Record<RetainedEventCategory, JournalEvent[]> = { quorum: [], group: [] };
   #pending: JournalEvent[] = [];
 
   /** The most recent events, oldest first. */
@@ -19,7 +19,7 @@ export class EventBuffer {
     return this.#newest;
   }
 
-  rare(category: RareEventCategory): readonly JournalEvent[] {
+  rare(category: RetainedEventCategory): readonly JournalEvent[] {
     return this.#rare[category];
   }
 

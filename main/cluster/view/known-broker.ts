@@ -11,14 +11,14 @@ export type BrokerIdentity = Pick<
   'id' | 'host' | 'port' | 'controllerPort' | 'metricsPort' | 'logDir' | 'rack' | 'isAdded' | 'lastSeenWallMs'
 >;
 /** The state of a broker's process. It comes from the supervisor, or from polling if the cluster is external. */
-export type BrokerStatus = Pick<BrokerView, 'process' | 'pid' | 'startedWallMs' | 'problem'>;
+export type BrokerProcessStatus = Pick<BrokerView, 'process' | 'pid' | 'startedWallMs' | 'problem'>;
 type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
 
 export class KnownBroker {
   /** The last reported state of each replica, keyed by `topic-partition`. */
   readonly replicas = new Map<string, ObservedReplica>();
   #identity: BrokerIdentity;
-  #status: BrokerStatus;
+  #status: BrokerProcessStatus;
   #registration: BrokerView['registration'] = null;
   #brokerEpoch: number | null = null;
   #quorum: QuorumReport | null = null;
@@ -26,7 +26,7 @@ export class KnownBroker {
   #longestPauseMs: number | null = null;
   #rates = new CounterRates();
 
-  constructor(facts: BrokerIdentity, status: BrokerStatus) {
+  constructor(facts: BrokerIdentity, status: BrokerProcessStatus) {
     this.#identity = facts;
     this.#status = status;
   }
@@ -69,7 +69,7 @@ export class KnownBroker {
     return replica?.topicId === topicId ? replica : undefined;
   }
 
-  setProcess(facts: BrokerIdentity, status: BrokerStatus): void {
+  setProcess(facts: BrokerIdentity, status: BrokerProcessStatus): void {
     if (status.pid !== this.#status.pid) this.#rates = new CounterRates();
     this.#identity = facts;
     this.#status = status;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { ClusterShape } from '../cluster-shape.ts';
-import type { CheckReport } from '../findings.ts';
+import type { HealthCheckReport } from '../findings.ts';
 
 export const observeMsMax = 15 * 60_000;
 
@@ -32,6 +32,6 @@ export const healthInputs = {
 
 export type HealthOutputs = {
   'health.shape': ClusterShape;
-  'health.check': CheckReport;
+  'health.check': HealthCheckReport;
   'health.report': { readonly html: string };
 };

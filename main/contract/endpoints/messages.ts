@@ -379,14 +379,18 @@ export const unknownOutcomeCodes: ReadonlySet<string> = new Set([
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ]);
 
-export type UnwrittenRecord = { readonly partition: number | null; readonly code: string; readonly message: string };
+export type RecordProduceFailure = {
+  readonly partition: number | null;
+  readonly code: string;
+  readonly message: string;
+};
 /** The result of producing one record in a bulk request. */
-export type ProducedRecord = { readonly partition: number; readonly offset: number } | UnwrittenRecord;
+export type RecordProduceResult = { readonly partition: number; readonly offset: number } | RecordProduceFailure;
 
-export type IndexedResult = {
+export type IndexedProduceResult = {
   /** The record's index in the request. */
   readonly index: number;
-  readonly result: ProducedRecord;
+  readonly result: RecordProduceResult;
 };
 
 export type MessageOutputs = {
@@ -453,14 +457,14 @@ export type MessageOutputs = {
   'messages.checkExpression': { readonly problem: string | null };
   'messages.produce': { readonly partition: number; readonly baseOffset: number | null; readonly tookMs: number };
   /** Results are in the order of the input records. */
-  'messages.produceMany': { readonly results: readonly ProducedRecord[] };
+  'messages.produceMany': { readonly results: readonly RecordProduceResult[] };
   'messages.import': {
     readonly written: number;
     readonly refused: number;
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
     /** The results of the request's first `firstTold` records, and of the first few records that failed. */
-    readonly told: readonly IndexedResult[];
+    readonly told: readonly IndexedProduceResult[];
     /** Set if all records failed with the same error, unless that error is caused by an individual record. */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
@@ -473,5 +477,5 @@ export type MessageOutputs = {
     readonly problem: string | null;
   };
   /** The results are in the order in which the request lists the records. */
-  'messages.copy': { readonly results: readonly ProducedRecord[] };
+  'messages.copy': { readonly results: readonly RecordProduceResult[] };
 };

@@ -29,7 +29,7 @@ export const segmentInputs = {
 
 export type LogFile = { readonly name: string; readonly bytes: number; readonly modifiedMs: number };
 
-export type ReplicaLog = {
+export type ReplicaLogView = {
   readonly brokerId: number;
   readonly directory: string;
   /** Null if everything could be read. */
@@ -138,7 +138,7 @@ export type CompactionPreviewRecord = {
 
 export type SegmentOutputs = {
   'partition.replicas': {
-    readonly replicas: readonly ReplicaLog[];
+    readonly replicas: readonly ReplicaLogView[];
     readonly producers: readonly ProducerView[];
     /** Why the producers could not be fetched from the leader. */
     readonly producersProblem: string | null;

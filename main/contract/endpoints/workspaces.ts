@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { ConnectWorkerTestResult } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
-import { projectTextEntries, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
+import { projectTextSchemaFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
 import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
@@ -125,7 +125,7 @@ export const workspaceInputs = {
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
   /** Checks the text of a project file (highwater.yaml), and lists the other files that it needs. */
-  'workspaces.checkProject': v.object(projectTextEntries),
+  'workspaces.checkProject': v.object(projectTextSchemaFields),
   /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seeds and ACLs. */
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset or deletion would free. */

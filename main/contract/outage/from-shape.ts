@@ -1,15 +1,15 @@
 // Converts a ClusterShape (a cluster's brokers, topics and groups) into the input of the outage prediction.
 
-import type { ClusterShape, ShapeGroup } from '../cluster-shape.ts';
-import type { OutageCluster, OutageGroup } from './outage-cluster.ts';
+import type { ClusterShape, ClusterShapeGroup } from '../cluster-shape.ts';
+import type { ClusterBeforeOutage, GroupBeforeOutage } from './outage-cluster.ts';
 
-export function toOutageCluster(shape: ClusterShape): OutageCluster {
+export function toClusterBeforeOutage(shape: ClusterShape): ClusterBeforeOutage {
   const partitionsByTopic = new Map(
     shape.topics.map(({ name, partitions }) => [name, partitions.map(({ partition }) => ({ topic: name, partition }))]),
   );
   // A group with a known subscription depends only on the subscribed topics. For any other group, use the partitions
   // with committed offsets, because consumers with manual assignment may still read them.
-  const partitionsOf = ({ subscribedTopics, offsets }: ShapeGroup): OutageGroup['partitions'] =>
+  const partitionsOf = ({ subscribedTopics, offsets }: ClusterShapeGroup): GroupBeforeOutage['partitions'] =>
     subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
   const unreachableBrokers = shape.brokers.filter(({ isUnreachable }) => isUnreachable === true).map(({ id }) => id);
   return {

@@ -2,13 +2,13 @@
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
-import type { OutageGroup, OutageTopic } from './outage-cluster.ts';
+import type { GroupBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
 import { acceptsWrites, type PartitionOutcome } from './partition-outcome.ts';
 
 const shareStateTopic = '__share_group_state';
 
 export type TopicOutcome = {
-  readonly topic: OutageTopic;
+  readonly topic: TopicBeforeOutage;
   /**
    * The outcomes of the partitions that are not predicted to be available, by partition number. This includes unknown
    * outcomes.
@@ -36,7 +36,7 @@ export type StoppedGroup = {
  */
 export type GroupOutcome = StoppedGroup | 'running' | 'starved' | 'unknown';
 
-export function predictGroup(group: OutageGroup, topics: ReadonlyMap<string, TopicOutcome>): GroupOutcome {
+export function predictGroup(group: GroupBeforeOutage, topics: ReadonlyMap<string, TopicOutcome>): GroupOutcome {
   const { groupId } = group;
   const coordinator = findCoordinator(topics.get(offsetsTopic), groupId);
   if (coordinator?.isWritable === false) return { groupId, cause: 'coordinator', partitions: [coordinator.name] };
@@ -81,7 +81,7 @@ function findCoordinator(
 function storesShareState(
   shareState: TopicOutcome | undefined,
   groupId: string,
-  { topicId }: OutageTopic,
+  { topicId }: TopicBeforeOutage,
   partition: number,
 ): true | { readonly blockedBy: string } | null {
   if (shareState?.impaired.size === 0) return true;

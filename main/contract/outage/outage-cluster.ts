@@ -1,6 +1,6 @@
 // The input of an outage prediction. In these types, null usually means that a value could not be read.
 
-export type OutageBroker = {
+export type BrokerBeforeOutage = {
   readonly id: number;
   readonly rack: string | null;
   /** False if the broker's rack could not be read. A null `rack` then does not prove that it has none. */
@@ -10,13 +10,13 @@ export type OutageBroker = {
 };
 
 /** A voter of the metadata quorum. It runs in the same process as the broker with the same id, if there is one. */
-export type OutageVoter = {
+export type VoterBeforeOutage = {
   readonly id: number;
   /** Only voters that have caught up with the quorum's leader count towards the majority. */
   readonly isCaughtUp: boolean | null;
 };
 
-export type OutagePartition = {
+export type PartitionBeforeOutage = {
   readonly partition: number;
   /** −1 if the partition is offline. */
   readonly leader: number;
@@ -31,7 +31,7 @@ export type OutagePartition = {
   readonly offlineReplicas?: readonly number[];
 };
 
-export type OutageTopic = {
+export type TopicBeforeOutage = {
   readonly name: string;
   /** Needed only to find the partitions of `__share_group_state` that a share group uses. */
   readonly topicId?: string | null;
@@ -39,10 +39,10 @@ export type OutageTopic = {
   readonly minInSyncReplicas: number | null;
   /** The topic's `unclean.leader.election.enable`. */
   readonly allowsUncleanElection: boolean | null;
-  readonly partitions: readonly OutagePartition[];
+  readonly partitions: readonly PartitionBeforeOutage[];
 };
 
-export type OutageGroup = {
+export type GroupBeforeOutage = {
   readonly groupId: string;
   readonly isShareGroup?: boolean;
   /**
@@ -52,16 +52,16 @@ export type OutageGroup = {
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[] | null;
 };
 
-export type OutageCluster = {
-  readonly brokers: readonly OutageBroker[];
-  readonly voters: readonly OutageVoter[] | null;
+export type ClusterBeforeOutage = {
+  readonly brokers: readonly BrokerBeforeOutage[];
+  readonly voters: readonly VoterBeforeOutage[] | null;
   /** True if the quorum has already lost its leader, in which case its voters cannot be read. */
   readonly isQuorumUnreachable?: boolean;
   /** The brokers that the metadata lists as live, but that did not respond. */
   readonly unreachableBrokers?: readonly number[];
   /** All topics, including the internal ones. */
-  readonly topics: readonly OutageTopic[];
-  readonly groups: readonly OutageGroup[];
+  readonly topics: readonly TopicBeforeOutage[];
+  readonly groups: readonly GroupBeforeOutage[];
   /** Lists `topics` or `groups` if some or all of them could not be read. */
   readonly incomplete?: readonly ('topics' | 'groups')[];
 };

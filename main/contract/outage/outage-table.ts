@@ -1,9 +1,9 @@
 // Predicts the outage of each broker and each rack in turn, to determine which of them are safe to restart now.
 
-import type { OutageCluster } from './outage-cluster.ts';
+import type { ClusterBeforeOutage } from './outage-cluster.ts';
 import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
 import { acceptsWrites } from './partition-outcome.ts';
-import { hidesOffsetsTopic, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
+import { isOffsetsTopicHidden, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
 
 /**
  * The predicted effect of stopping one broker or rack. `offline`, `writesRefused`, `uncleanElections` and
@@ -36,7 +36,7 @@ export type OutageTableRow = {
   readonly unreachableBrokers?: readonly number[];
 };
 
-export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
+export function predictEachOutage(cluster: ClusterBeforeOutage): OutageTableRow[] {
   const failing = new Set<object>();
   const before = predictEffects(cluster, resolveOutage(cluster, []).conditions, (partition, outcome) => {
     if (acceptsWrites(outcome) === false) failing.add(partition);
@@ -48,8 +48,8 @@ export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
     const known = new Set(before[list]);
     return after[list].filter((name) => !known.has(name)).length;
   };
-  const areTopicsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('topics') === true;
-  const areGroupsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('groups') === true;
+  const areTopicsHidden = isOffsetsTopicHidden(cluster) || cluster.incomplete?.includes('topics') === true;
+  const areGroupsHidden = isOffsetsTopicHidden(cluster) || cluster.incomplete?.includes('groups') === true;
   return listOutageTargets(cluster.brokers).map((target) => {
     const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, [target]);
     let recoveriesDelayed = 0;

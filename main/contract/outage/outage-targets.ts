@@ -1,6 +1,6 @@
 // The brokers and racks that an outage takes down. The command line and page URLs write them as `broker:2` or `rack:a`.
 
-import type { OutageBroker } from './outage-cluster.ts';
+import type { BrokerBeforeOutage } from './outage-cluster.ts';
 
 export type OutageTarget =
   { readonly kind: 'broker'; readonly id: number } | { readonly kind: 'rack'; readonly name: string };
@@ -19,14 +19,14 @@ export function parseOutageTarget(text: string): OutageTarget | null {
  * Returns the ids of the target's brokers, or an empty list if there is no such broker or rack. Validate user input
  * first, or the outage of a misspelled target would look harmless.
  */
-export function brokersOfTarget(brokers: readonly OutageBroker[], target: OutageTarget): number[] {
+export function brokersOfTarget(brokers: readonly BrokerBeforeOutage[], target: OutageTarget): number[] {
   return brokers
     .filter(({ id, rack }) => (target.kind === 'broker' ? id === target.id : rack === target.name))
     .map(({ id }) => id);
 }
 
 /** Returns every broker by id, followed by every rack by name. */
-export function listOutageTargets(brokers: readonly OutageBroker[]): OutageTarget[] {
+export function listOutageTargets(brokers: readonly BrokerBeforeOutage[]): OutageTarget[] {
   const ids = brokers.map(({ id }) => id).sort((a, b) => a - b);
   const racks = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].sort();
   return [

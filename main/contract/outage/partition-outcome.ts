@@ -1,6 +1,6 @@
 // Predicts the leader and the state of one partition after an outage, by the rules of Apache Kafka 4.3.1.
 
-import type { OutagePartition, OutageTopic } from './outage-cluster.ts';
+import type { PartitionBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
 
 export type OutageConditions = {
   /** The brokers that are down or fenced during the outage, including those that were down before it. */
@@ -12,11 +12,12 @@ export type OutageConditions = {
 };
 
 /** A setting or piece of metadata that could not be read, without which a partition's outcome cannot be predicted. */
-export type MissingFact = 'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
+export type MissingPredictionInput =
+  'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
 
 export type PartitionOutcome =
   | { readonly state: 'offline' }
-  | { readonly state: 'unknown'; readonly missing: MissingFact }
+  | { readonly state: 'unknown'; readonly missing: MissingPredictionInput }
   | (Leadership & { readonly state: 'available' })
   /** The leader rejects acks=all with NOT_ENOUGH_REPLICAS, and consumers do not see records written with acks=1. */
   | (Leadership & { readonly state: 'below-minimum' })
@@ -38,11 +39,11 @@ type Leadership = {
   readonly isUnclean: boolean;
 };
 
-type TopicSettings = Pick<OutageTopic, 'minInSyncReplicas' | 'allowsUncleanElection'>;
+type TopicSettings = Pick<TopicBeforeOutage, 'minInSyncReplicas' | 'allowsUncleanElection'>;
 
 export function predictPartition(
   topic: TopicSettings,
-  partition: OutagePartition,
+  partition: PartitionBeforeOutage,
   conditions: OutageConditions,
 ): PartitionOutcome {
   const { lostBrokers, hasController, canReplicate } = conditions;
@@ -78,7 +79,7 @@ export function predictPartition(
  */
 function electOutsideIsr(
   topic: TopicSettings,
-  partition: OutagePartition,
+  partition: PartitionBeforeOutage,
   lostBrokers: ReadonlySet<number>,
 ): PartitionOutcome {
   const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
@@ -98,7 +99,7 @@ function electOutsideIsr(
   return withLeader(topic, partition, { leader: firstLive, inSyncReplicas: [firstLive], isUnclean: true });
 }
 
-function withLeader(topic: TopicSettings, partition: OutagePartition, leadership: Leadership): PartitionOutcome {
+function withLeader(topic: TopicSettings, partition: PartitionBeforeOutage, leadership: Leadership): PartitionOutcome {
   const { leader, inSyncReplicas, isUnclean } = leadership;
   const isEnough = hasMinimum(topic, partition, inSyncReplicas);
   const state = isEnough === null ? 'unknown-minimum' : isEnough ? 'available' : 'below-minimum';
@@ -106,7 +107,7 @@ function withLeader(topic: TopicSettings, partition: OutagePartition, leadership
 }
 
 /** Kafka caps `min.insync.replicas` at the number of replicas, so a complete ISR satisfies every minimum. */
-function hasMinimum(topic: TopicSettings, partition: OutagePartition, inSync: readonly number[]): boolean | null {
+function hasMinimum(topic: TopicSettings, partition: PartitionBeforeOutage, inSync: readonly number[]): boolean | null {
   if (inSync.length >= partition.replicas.length) return true;
   return topic.minInSyncReplicas === null ? null : inSync.length >= topic.minInSyncReplicas;
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
 import { clusterShape, groupShape, topicShape } from '../cluster-shape.test-kit.ts';
-import { toOutageCluster } from './from-shape.ts';
-import type { OutageCluster, OutagePartition, OutageTopic } from './outage-cluster.ts';
+import { toClusterBeforeOutage } from './from-shape.ts';
+import type { ClusterBeforeOutage, PartitionBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
 import { predictEachOutage } from './outage-table.ts';
 import { formatOutageTarget, parseOutageTarget, type OutageTarget } from './outage-targets.ts';
 import { predictOutage } from './predict-outage.ts';
 
-type PartitionFields = Partial<OutagePartition> & Pick<OutagePartition, 'replicas'>;
+type PartitionFields = Partial<PartitionBeforeOutage> & Pick<PartitionBeforeOutage, 'replicas'>;
 
-function topic(name: string, minimum: number | null, ...partitions: PartitionFields[]): OutageTopic {
+function topic(name: string, minimum: number | null, ...partitions: PartitionFields[]): TopicBeforeOutage {
   return {
     name,
     topicId: `${name}-id`,
@@ -23,7 +23,7 @@ function topic(name: string, minimum: number | null, ...partitions: PartitionFie
 }
 
 /** Builds a cluster of brokers 1 to 4 in the racks a, b, c and a. Brokers 1 to 3 are the voters. */
-function cluster(topics: OutageTopic[], changes: Partial<OutageCluster> = {}): OutageCluster {
+function cluster(topics: TopicBeforeOutage[], changes: Partial<ClusterBeforeOutage> = {}): ClusterBeforeOutage {
   return {
     brokers: ['a', 'b', 'c', 'a'].map((rack, index) => ({ id: index + 1, rack, isUp: true })),
     voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })),
@@ -162,7 +162,9 @@ describe('groups and transactions', () => {
       groupShape('moved-on', [old, current], { subscribedTopics: ['current'] }),
       groupShape('unread', [], { memberCount: null, offsets: null }),
     ];
-    expect(predictOutage(toOutageCluster(clusterShape({ topics: [current, old], groups })), brokers(1))).toMatchObject({
+    expect(
+      predictOutage(toClusterBeforeOutage(clusterShape({ topics: [current, old], groups })), brokers(1)),
+    ).toMatchObject({
       groupsStopped: ['idle'],
       unknown: { groups: ['unread'] },
     });
@@ -175,7 +177,7 @@ describe('groups and transactions', () => {
 });
 
 describe('predictEachOutage', () => {
-  const verdicts = (of: OutageCluster) =>
+  const verdicts = (of: ClusterBeforeOutage) =>
     Object.fromEntries(predictEachOutage(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
 
   it('marks a broker as unsafe to stop if it is in an ISR with exactly min.insync.replicas members', () => {

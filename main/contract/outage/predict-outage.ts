@@ -3,12 +3,12 @@
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { predictGroup, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
-import type { OutageCluster, OutagePartition } from './outage-cluster.ts';
+import type { ClusterBeforeOutage, PartitionBeforeOutage } from './outage-cluster.ts';
 import { brokersOfTarget, type OutageTarget } from './outage-targets.ts';
 import {
   acceptsWrites,
   predictPartition,
-  type MissingFact,
+  type MissingPredictionInput,
   type OutageConditions,
   type PartitionOutcome,
 } from './partition-outcome.ts';
@@ -55,7 +55,7 @@ export type OutagePrediction = OutageEffects & {
   readonly already: Pick<OutageEffects, 'offline' | 'writesRefused' | 'groupsStopped'>;
 };
 
-export function predictOutage(cluster: OutageCluster, targets: readonly OutageTarget[]): OutagePrediction {
+export function predictOutage(cluster: ClusterBeforeOutage, targets: readonly OutageTarget[]): OutagePrediction {
   const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, targets);
   const effects = predictEffects(cluster, conditions);
   const before = targets.length === 0 ? effects : predictEffects(cluster, resolveOutage(cluster, []).conditions);
@@ -81,7 +81,7 @@ type QuorumOutcome = { readonly isLost: boolean } | { readonly isLost: null; rea
 
 /** Determines which brokers an outage stops and whether a controller remains. */
 export function resolveOutage(
-  cluster: OutageCluster,
+  cluster: ClusterBeforeOutage,
   targets: readonly OutageTarget[],
 ): {
   readonly stoppedBrokers: readonly number[];
@@ -106,7 +106,7 @@ export function resolveOutage(
 }
 
 function predictQuorum(
-  { brokers, voters, isQuorumUnreachable, unreachableBrokers = [] }: OutageCluster,
+  { brokers, voters, isQuorumUnreachable, unreachableBrokers = [] }: ClusterBeforeOutage,
   stopped: ReadonlySet<number>,
   losesRack: boolean,
 ): QuorumOutcome {
@@ -138,15 +138,15 @@ function predictQuorum(
  * whether the controller quorum survives. `onPartition` is called with the outcome of every partition.
  */
 export function predictEffects(
-  cluster: OutageCluster,
+  cluster: ClusterBeforeOutage,
   conditions: OutageConditions,
-  onPartition?: (partition: OutagePartition, outcome: PartitionOutcome) => void,
+  onPartition?: (partition: PartitionBeforeOutage, outcome: PartitionOutcome) => void,
 ): OutageEffects {
   const offline: string[] = [];
   const writesRefused: string[] = [];
   const uncleanElections: string[] = [];
   const unknownPartitions: string[] = [];
-  const missingFacts = new Set<MissingFact>();
+  const missingFacts = new Set<MissingPredictionInput>();
   const topics = new Map<string, TopicOutcome>();
   let leaderChanges = 0;
   let isrShrinks = 0;
@@ -195,7 +195,7 @@ export function predictEffects(
   };
 }
 
-function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, TopicOutcome>) {
+function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string, TopicOutcome>) {
   const stopped: StoppedGroup[] = [];
   const starved: string[] = [];
   const unknown: string[] = [];
@@ -208,7 +208,7 @@ function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, Topic
   const reasons: string[] = [];
   if (cluster.incomplete?.includes('topics')) reasons.push('Some topics could not be read and are not included.');
   if (cluster.incomplete?.includes('groups')) reasons.push('Some groups could not be read and are not included.');
-  if (hidesOffsetsTopic(cluster))
+  if (isOffsetsTopicHidden(cluster))
     reasons.push(`${offsetsTopic} is not visible, so the groups’ coordinators are unknown.`);
   else if (unknown.length > 0) reasons.push('Some groups depend on partitions that could not be read or predicted.');
   return { stopped, starved, unknown, reasons };
@@ -218,6 +218,6 @@ function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, Topic
  * Whether the cluster has groups but does not list `__consumer_offsets`. This usually means that the user is not
  * authorized to describe that topic.
  */
-export function hidesOffsetsTopic({ groups, topics }: OutageCluster): boolean {
+export function isOffsetsTopicHidden({ groups, topics }: ClusterBeforeOutage): boolean {
   return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);
 }

@@ -25,22 +25,22 @@ import { CloneNotes } from './clone-notes.ts';
 import {
   createInProcessRequester,
   summarizeClone,
-  topicsWithRecords,
+  listCopyableTopics,
   type PreparedClone,
-  type Requester,
+  type EndpointRequestFunction,
 } from './read-source.ts';
 import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
-export type RecordsRequest = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
+export type CloneRecordOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
   /** True if Highwater generated the masking secret, so the user cannot supply it again. */
   readonly isSecretTemporary: boolean;
 };
 
-export type BuildOptions = {
+export type CloneBuildOptions = {
   readonly runtime: Runtime;
-  readonly source: Requester;
+  readonly source: EndpointRequestFunction;
   readonly prepared: PreparedClone;
-  readonly records: RecordsRequest | null;
+  readonly records: CloneRecordOptions | null;
   /** The clone's data directory. The caller must have checked that it is empty or contains only an unfinished clone. */
   readonly dataDir: string;
   /**
@@ -59,7 +59,7 @@ export type BuildOptions = {
  * Builds the clone and returns its report. A failure leaves an unfinished clone in the directory. If `signal` is
  * aborted, throws a ClusterError with the code CLONE_CANCELLED.
  */
-export async function buildClone(options: BuildOptions): Promise<CloneReport> {
+export async function buildClone(options: CloneBuildOptions): Promise<CloneReport> {
   const { runtime, prepared, dataDir, brokerScript } = options;
   const directory = new ClusterDirectory(dataDir, runtime.disk);
   if (!options.resumes) beginClone(options, directory);
@@ -89,7 +89,7 @@ export async function buildClone(options: BuildOptions): Promise<CloneReport> {
   };
 }
 
-function beginClone({ runtime: { disk }, prepared, records }: BuildOptions, directory: ClusterDirectory): void {
+function beginClone({ runtime: { disk }, prepared, records }: CloneBuildOptions, directory: ClusterDirectory): void {
   const { sourceClusterId, topicPattern, plan } = prepared;
   const isSecretTemporary = records?.isSecretTemporary ?? false;
   disk.makeDirectory(directory.file('logs'));
@@ -105,7 +105,7 @@ function throwIfCancelled(signal: AbortSignal): void {
   if (signal.aborted) throw new ClusterError('CLONE_CANCELLED', 'the clone was cancelled');
 }
 
-async function fillClone(options: BuildOptions, engine: Engine): Promise<CopyResult | null> {
+async function fillClone(options: CloneBuildOptions, engine: Engine): Promise<CopyResult | null> {
   const { runtime, prepared, signal, onProgress } = options;
   const { plan, schemas } = prepared;
   const { host, brokers } = engine.supervisor.topology;
@@ -131,7 +131,7 @@ async function fillClone(options: BuildOptions, engine: Engine): Promise<CopyRes
   }
 }
 
-async function copyCloneRecords(options: BuildOptions, engine: Engine): Promise<CopyResult | null> {
+async function copyCloneRecords(options: CloneBuildOptions, engine: Engine): Promise<CopyResult | null> {
   const { runtime, source, prepared, records, signal, onProgress } = options;
   if (records === null) return null;
   const { handlers } = engine.api();
@@ -139,7 +139,7 @@ async function copyCloneRecords(options: BuildOptions, engine: Engine): Promise<
     source,
     target: createInProcessRequester(() => handlers, 'write'),
     clock: runtime.clock,
-    topics: topicsWithRecords(prepared.plan),
+    topics: listCopyableTopics(prepared.plan),
     slice: records.slice,
     masking: records.masking,
     groupOffsets: prepared.plan.groups.flatMap(({ groupId, offsets }) => offsets.map((each) => ({ groupId, ...each }))),
@@ -188,7 +188,7 @@ function notesOfCopy({ topics }: CopyResult): CloneNote[] {
   return notes.list();
 }
 
-async function assignFinalPorts({ choosePort, prepared }: BuildOptions, built: Topology): Promise<Topology> {
+async function assignFinalPorts({ choosePort, prepared }: CloneBuildOptions, built: Topology): Promise<Topology> {
   const racks = built.brokers.map(({ rack }) => rack);
   const first = await choosePort(racks.length);
   return {

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import { clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { ShapeGap, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { MissingClusterData, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import type { ExportedSubject } from '../../contract/endpoints/schemas.ts';
 import { compareClusters, type ComparedCluster } from './compare-clusters.ts';
 
-const withTopics = (topics: readonly ShapeTopic[], gaps: readonly ShapeGap[] = []): ComparedCluster => ({
+const withTopics = (
+  topics: readonly ClusterShapeTopic[],
+  gaps: readonly MissingClusterData[] = [],
+): ComparedCluster => ({
   shape: clusterShape({ topics, gaps }),
   schemas: null,
 });

@@ -4,14 +4,14 @@
 // ids are not compared either, because two registries assign them independently.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { ClusterShape, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import type { ClusterComparison, ClusterDifference, ComparisonGap } from '../../contract/comparison-views.ts';
 import type { ExportedSchema, ExportedSubject } from '../../contract/endpoints/schemas.ts';
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { parseSchema } from '../../registry/formats/parse-schema.ts';
 import { InvalidSchema } from '../../registry/formats/parsed-schema.ts';
 import { plural } from '../../rehearsal/timeline/format.ts';
-import { readSchemas, type ExportedSchemas, type Requester } from './read-source.ts';
+import { readSchemas, type ExportedSchemas, type EndpointRequestFunction } from './read-source.ts';
 import { parseTopicPattern } from './topic-pattern.ts';
 
 export type ComparedCluster = {
@@ -26,7 +26,10 @@ type Change = readonly [property: string, first: string, second: string];
 const sides = ['first', 'second'] as const;
 
 /** Reads both clusters. With a topic pattern, only the matching topics and their subjects are compared. */
-export async function readAndCompare(sources: Pair<Requester>, topicPattern: string): Promise<ClusterComparison> {
+export async function readAndCompare(
+  sources: Pair<EndpointRequestFunction>,
+  topicPattern: string,
+): Promise<ClusterComparison> {
   const includesTopic = topicPattern.trim() === '' ? null : parseTopicPattern(topicPattern);
   const [first, second] = await Promise.all([readCluster(sources[0]), readCluster(sources[1])]);
   const comparison = compareClusters([first, second], includesTopic);
@@ -34,7 +37,7 @@ export async function readAndCompare(sources: Pair<Requester>, topicPattern: str
   throw new ClusterError('NO_MATCHING_TOPIC', `no topic of either cluster matches ${topicPattern}`);
 }
 
-async function readCluster(source: Requester): Promise<ComparedCluster> {
+async function readCluster(source: EndpointRequestFunction): Promise<ComparedCluster> {
   const toReason = (error: unknown): string => {
     if (error instanceof ClusterError) return error.message;
     throw error;
@@ -115,8 +118,8 @@ function mayHideTopic({ gaps }: ClusterShape, name: string): boolean {
   return gaps.some(({ part, subjects }) => part === 'topics' && (subjects.length === 0 || subjects.includes(name)));
 }
 
-function compareTopics(topics: Pair<ShapeTopic>): Change[] {
-  const factors = ({ partitions }: ShapeTopic) => {
+function compareTopics(topics: Pair<ClusterShapeTopic>): Change[] {
+  const factors = ({ partitions }: ClusterShapeTopic) => {
     const counts = partitions.map(({ replicas, move }) => replicas.length - (move?.removing.length ?? 0));
     return [...new Set(counts)].toSorted((a, b) => a - b).join(' and ');
   };
@@ -132,7 +135,7 @@ function compareTopics(topics: Pair<ShapeTopic>): Change[] {
  * Compares one topic config by its effective value, whether that is explicit or inherited. The order of list elements
  * is ignored.
  */
-function compareSetting(topics: Pair<ShapeTopic>, name: string): Change[] {
+function compareSetting(topics: Pair<ClusterShapeTopic>, name: string): Change[] {
   const [first, second] = mapPair(topics, ({ explicitSettings, effectiveSettings }) => {
     const [explicit, effective] = [explicitSettings?.[name], effectiveSettings?.[name]];
     const elements = (explicit ?? effective)?.split(',').map((element) => element.trim());

@@ -3,11 +3,11 @@
 // source. Pure.
 
 import type { CloneBroker } from '../../contract/clone-views.ts';
-import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
-export type BrokerChoices = {
+export type CloneBrokerOptions = {
   readonly brokersMax: number;
   readonly keptBrokerIds: readonly number[];
   readonly addsControllers: boolean;
@@ -25,7 +25,7 @@ const defaultVoterCount = 3;
 export function planBrokers(
   shape: ClusterShape,
   placements: readonly (readonly number[])[],
-  choices: BrokerChoices,
+  choices: CloneBrokerOptions,
   notes: CloneNotes,
 ): PlannedBrokers {
   const kept = chooseBrokers(shape, placements, choices);
@@ -44,7 +44,7 @@ export function planBrokers(
 const brokerName = ({ id }: { readonly id: number }): string => `broker ${id}`;
 
 /** Orders brokers round-robin across racks: one broker from each rack, then a second from each, and so on. */
-function acrossRacks(brokers: readonly ShapeBroker[]): ShapeBroker[] {
+function acrossRacks(brokers: readonly ClusterShapeBroker[]): ClusterShapeBroker[] {
   const racks = [...groupBy(brokers, ({ rack }) => rack).values()];
   const ranked = racks.flatMap((members) => members.map((broker, rank) => ({ broker, rank })));
   return ranked.toSorted((a, b) => a.rank - b.rank).map(({ broker }) => broker);
@@ -53,8 +53,8 @@ function acrossRacks(brokers: readonly ShapeBroker[]): ShapeBroker[] {
 function chooseBrokers(
   { brokers, quorum }: ClusterShape,
   placements: readonly (readonly number[])[],
-  { brokersMax, keptBrokerIds }: BrokerChoices,
-): readonly ShapeBroker[] {
+  { brokersMax, keptBrokerIds }: CloneBrokerOptions,
+): readonly ClusterShapeBroker[] {
   if (brokers.length <= brokersMax) return brokers;
   const required = new Set([...keptBrokerIds, ...(quorum?.voters.map(({ id }) => id) ?? [])]);
   const first = brokers.filter(({ id }) => required.has(id));
@@ -65,8 +65,8 @@ function chooseBrokers(
 }
 
 function createPlacer(
-  all: readonly ShapeBroker[],
-  kept: readonly ShapeBroker[],
+  all: readonly ClusterShapeBroker[],
+  kept: readonly ClusterShapeBroker[],
   unchangedIds: readonly number[],
   notes: CloneNotes,
 ): PlannedBrokers['mapReplicas'] {
@@ -94,7 +94,7 @@ function createPlacer(
 
 function withVoters(
   { quorum }: ClusterShape,
-  kept: readonly ShapeBroker[],
+  kept: readonly ClusterShapeBroker[],
   addsControllers: boolean,
   notes: CloneNotes,
 ): CloneBroker[] {

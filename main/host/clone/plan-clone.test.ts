@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { ClonePlan } from '../../contract/clone-views.ts';
 import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { ConfigValues, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { planClone } from './plan-clone.ts';
 
 const topicOf = (plan: ClonePlan, name: string) => plan.topics.find((topic) => topic.name === name);
 const noted = (plan: ClonePlan, text: RegExp) => plan.notes.find((note) => text.test(note.text))?.subjects;
-const inheriting = (topic: ShapeTopic, settings: ConfigValues): ShapeTopic => ({
+const inheriting = (topic: ClusterShapeTopic, settings: ConfigValues): ClusterShapeTopic => ({
   ...topic,
   effectiveSettings: { ...topic.effectiveSettings, ...settings },
 });

@@ -1,7 +1,7 @@
 // Plans a local clone of a cluster from its ClusterShape (its brokers, topics and groups). Pure.
 
 import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
-import type { ClusterShape, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planBrokers } from './plan-brokers.ts';
@@ -69,14 +69,18 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
 }
 
 /** Returns the replicas that a partition will have once any reassignment is complete. */
-function targetReplicas({ replicas, move }: ShapePartition): readonly number[] {
+function targetReplicas({ replicas, move }: ClusterShapePartition): readonly number[] {
   return replicas.filter((id) => move?.removing.includes(id) !== true);
 }
 
-function selectTopics(shape: ClusterShape, includesTopic: (name: string) => boolean, notes: CloneNotes): ShapeTopic[] {
+function selectTopics(
+  shape: ClusterShape,
+  includesTopic: (name: string) => boolean,
+  notes: CloneNotes,
+): ClusterShapeTopic[] {
   const brokerIds = new Set(shape.brokers.map(({ id }) => id));
   const isPlaced = (replicas: readonly number[]) => replicas.length > 0 && replicas.every((id) => brokerIds.has(id));
-  const exclusionReason = ({ name, partitions }: ShapeTopic): string | null => {
+  const exclusionReason = ({ name, partitions }: ClusterShapeTopic): string | null => {
     if (!isInternalOrSchemasTopic(name) && !includesTopic(name)) return 'Topics that were not selected';
     if (name === schemasTopic && partitions.length > 1) return 'A schema registry cannot use more than one partition';
     const isKnown = partitions.length > 0 && partitions.map(targetReplicas).every(isPlaced);
@@ -121,7 +125,7 @@ function noteSourceState(
   kept: readonly TopicWithAssignment[],
   notes: CloneNotes,
 ): void {
-  const topicsWith = (matches: (partition: ShapePartition) => boolean) =>
+  const topicsWith = (matches: (partition: ClusterShapePartition) => boolean) =>
     kept.filter(({ source }) => source.partitions.some(matches)).map(({ source }) => source.name);
   const down = brokers.filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
   notes.addFor('changed', 'Brokers that are down in the source run in the clone', down);

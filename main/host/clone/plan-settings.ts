@@ -3,7 +3,7 @@
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
-import type { ClusterShape, ConfigValues, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneNotes } from './clone-notes.ts';
@@ -37,11 +37,11 @@ function mostCommon(values: readonly string[]): string | undefined {
   return [...groupBy(values, (value) => value)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
 
-function inheritedSettings({ explicitSettings, effectiveSettings }: ShapeTopic): [string, string][] {
+function inheritedSettings({ explicitSettings, effectiveSettings }: ClusterShapeTopic): [string, string][] {
   return Object.entries(effectiveSettings ?? {}).filter(([name]) => !Object.hasOwn(explicitSettings ?? {}, name));
 }
 
-export type PlannedDefaults = {
+export type CloneDefaultConfigs = {
   readonly brokerSettings: ConfigValues;
   /** The default values that the clone's topics inherit from its brokers, keyed by topic config name. */
   readonly topicDefaults: ReadonlyMap<string, string>;
@@ -51,7 +51,7 @@ export type PlannedDefaults = {
  * Chooses broker configs so that the clone's topics inherit the same defaults as the source's topics. The defaults are
  * inferred from the topics' configs, because users are often not authorized to describe brokers.
  */
-export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): PlannedDefaults {
+export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): CloneDefaultConfigs {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
   const topicDefaults = new Map<string, string>();
   for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
@@ -92,8 +92,8 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
  * differ from the clone's broker defaults. Configs that cannot be cloned are added to `notes` instead.
  */
 export function planTopicSettings(
-  topic: ShapeTopic,
-  { topicDefaults }: PlannedDefaults,
+  topic: ClusterShapeTopic,
+  { topicDefaults }: CloneDefaultConfigs,
   notes: CloneNotes,
 ): ConfigValues {
   const configs: Record<string, string> = {};

@@ -11,10 +11,10 @@ import { CloneNotes } from './clone-notes.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
 import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
 
-export type Requester = Bridge['request'];
+export type EndpointRequestFunction = Bridge['request'];
 export type ExportedSchemas = OutputOf<'schemas.export'>;
 
-export type SourceSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
+export type CloneSourceSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
   /** The pattern that selects the topics. See `parseTopicPattern`. */
   readonly topics: string;
   readonly withSchemas: boolean;
@@ -33,17 +33,20 @@ export type PreparedClone = {
  * Returns a request function that calls a cluster's endpoint handlers in this process. `handlersOf` is called for every
  * request, so the function keeps working after the cluster restarts.
  */
-export function createInProcessRequester(handlersOf: () => EndpointHandlers, access: 'read' | 'write'): Requester {
+export function createInProcessRequester(
+  handlersOf: () => EndpointHandlers,
+  access: 'read' | 'write',
+): EndpointRequestFunction {
   const request = async (endpoint: string, input: unknown): Promise<unknown> => {
     assert(access === 'write' || endpointEffect(endpoint, input) === 'none', `${endpoint} would change the source`);
     const handlers = handlersOf() as Readonly<Record<string, ((input: unknown) => unknown) | undefined>>;
     return (await handlers[endpoint]?.(input)) ?? null;
   };
-  return request as Requester;
+  return request as EndpointRequestFunction;
 }
 
 /** Returns null if no schema registry is known for the cluster. Throws ClusterError if the registry can't be read. */
-export async function readSchemas(source: Requester, except: string[]): Promise<ExportedSchemas | null> {
+export async function readSchemas(source: EndpointRequestFunction, except: string[]): Promise<ExportedSchemas | null> {
   try {
     return await source('schemas.export', { except });
   } catch (error) {
@@ -55,7 +58,10 @@ export async function readSchemas(source: Requester, except: string[]): Promise<
 /** The subjects that serializers use for a topic by default. */
 export const subjectsOfTopic = (topic: string): string[] => [`${topic}-key`, `${topic}-value`];
 
-export async function prepareClone(source: Requester, selection: SourceSelection): Promise<PreparedClone> {
+export async function prepareClone(
+  source: EndpointRequestFunction,
+  selection: CloneSourceSelection,
+): Promise<PreparedClone> {
   const { topics: topicPattern, withSchemas, withRecords, brokersMax, replicasMax } = selection;
   const includesTopic = parseTopicPattern(topicPattern);
   const shape = await source('health.shape', {});
@@ -101,7 +107,7 @@ const isConnectConfigTopic = (name: string): boolean =>
   /connect(?:[._-].*)?[._-]configs?$/i.test(name) || /^mm2-configs\b/.test(name);
 
 /** Returns the topics whose records a clone may copy. */
-export function topicsWithRecords({ topics }: ClonePlan): string[] {
+export function listCopyableTopics({ topics }: ClonePlan): string[] {
   return topics
     .map(({ name }) => name)
     .filter((name) => !isInternalOrSchemasTopic(name) && !isConnectConfigTopic(name));

@@ -4,12 +4,12 @@
 // when broker 2 stops". At least one partition is kept for every distinct risk.
 
 import type { CloneTopic } from '../../contract/clone-views.ts';
-import type { ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
 export type TopicWithAssignment = {
-  readonly source: ShapeTopic;
+  readonly source: ClusterShapeTopic;
   readonly replicaAssignment: CloneTopic['replicaAssignment'];
 };
 
@@ -19,7 +19,7 @@ export function countReplicas(topics: readonly Pick<CloneTopic, 'replicaAssignme
   return topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.flat().length, 0);
 }
 
-function risksOf(topic: ShapeTopic, replicas: readonly number[], racks: Racks): string[] {
+function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: Racks): string[] {
   const minimum = Math.min(topic.minInSyncReplicas ?? 1, replicas.length);
   const policy = topic.effectiveSettings?.['cleanup.policy'];
   const kind = [replicas.length, topic.minInSyncReplicas, topic.allowsUncleanElection, policy].join(' ');

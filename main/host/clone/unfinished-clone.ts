@@ -47,7 +47,7 @@ export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore 
  * Whether an unfinished clone can be resumed, which requires a checkpoint of the record copy. Before that point,
  * rebuilding the clone is just as fast.
  */
-export function canResume(directory: ClusterDirectory): boolean {
+export function canResumeClone(directory: ClusterDirectory): boolean {
   return directory.isUnfinishedClone && checkpointStoreOf(directory).read() !== null;
 }
 

@@ -8,7 +8,7 @@ import { rackCharactersMax } from '../../contract/workspace-views.ts';
 import { brokersMax, logDirsMax } from '../../cluster/supervisor/topology.ts';
 import {
   configsSchema,
-  nameSchema,
+  drillIdentifierSchema,
   positiveIntegerSchema,
   valueOrSettingsSchema,
 } from '../../rehearsal/drills/drill-values.ts';
@@ -98,7 +98,7 @@ const acl = v.strictObject({
 
 export const projectSchema = v.pipe(
   v.strictObject({
-    name: setting(nameSchema, 'Gives the project its own data directory, and is its name in the app.'),
+    name: setting(drillIdentifierSchema, 'Gives the project its own data directory, and is its name in the app.'),
     cluster: setting(v.nullable(cluster), 'The brokers and their settings.'),
     topics: setting(v.nullable(v.record(topicName, v.nullable(topic))), 'Topics by name.'),
     users: setting(v.nullable(v.record(text, text)), 'Passwords by user name. Adds a listener with logins.'),

@@ -15,7 +15,7 @@ import type { ProjectStartOptions } from './project-launch.ts';
 import { seedTopic, type BackgroundSeedTask } from './project-seeding.ts';
 import { applyTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
-import type { ProjectSchema, ProjectTopic, ReportDraft } from './project.ts';
+import type { ProjectSchema, ProjectTopic, MutableProjectReport } from './project.ts';
 import { openSeedProgress } from './seed-progress.ts';
 import type { RegisteredSchema, SeedSchemas } from './seed-records.ts';
 
@@ -31,7 +31,7 @@ export type ProjectRunOptions = ProjectStartOptions & {
 export class ProjectRun {
   readonly #options: ProjectRunOptions;
   readonly #client: ClusterClient;
-  readonly #report: ReportDraft;
+  readonly #report: MutableProjectReport;
   #isStopped = false;
 
   constructor(options: ProjectRunOptions) {

@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { plural } from '../../rehearsal/timeline/format.ts';
 import { pause } from '../../runtime/pause.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
-import type { Project, ProjectTopic, ReportDraft } from './project.ts';
+import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
 import { openSeedRecords, createSeedError, type SeedSchemas } from './seed-records.ts';
 import { findSeedRetentionWarning } from './seed-retention.ts';
@@ -17,7 +17,7 @@ export type SeedingContext = SeedConnection & {
   readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
   readonly project: Project;
   readonly store: SeedProgressStore;
-  readonly report: ReportDraft;
+  readonly report: MutableProjectReport;
   readonly isStopped: () => boolean;
   /** Reports a failure that occurs after the cluster is ready. */
   readonly onProblem: (message: string) => void;

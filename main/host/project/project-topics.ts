@@ -7,7 +7,7 @@ import { createStartupTopics, TopicCreationError, waitUntilAvailable } from '../
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
-import type { Project, ProjectTopic, ReportDraft } from './project.ts';
+import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 
 export type ApplyTopicsContext = {
   readonly runtime: Runtime;
@@ -15,7 +15,7 @@ export type ApplyTopicsContext = {
   readonly client: ClusterClient;
   readonly handlers: Pick<EndpointHandlers, 'topic.configs' | 'topic.alterConfigs' | 'topic.addPartitions'>;
   readonly project: Project;
-  readonly report: ReportDraft;
+  readonly report: MutableProjectReport;
 };
 
 const metadataTimeoutMs = 10_000;

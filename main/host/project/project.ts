@@ -50,4 +50,4 @@ export type Project = {
 };
 
 /** A ProjectReport that is still being collected. */
-export type ReportDraft = { readonly changes: string[]; readonly warnings: string[] };
+export type MutableProjectReport = { readonly changes: string[]; readonly warnings: string[] };

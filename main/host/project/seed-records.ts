@@ -4,7 +4,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { decodeUtf8 } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { createMessageGenerator, type KeyOrValuePlan } from '../../serde/generator/message-generator.ts';
+import { createMessageGenerator, type KeyOrValueGenerationPlan } from '../../serde/generator/message-generator.ts';
 import { templateExample } from '../../serde/generator/text-template.ts';
 import { scanFile } from '../../serde/import/import-job.ts';
 import { rowToRecord } from '../../serde/import/import-records.ts';
@@ -16,7 +16,7 @@ import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../../serde/schemas/framing.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { createMessageWriter, type ValueWriter } from '../../serde/schemas/message-writer.ts';
-import { ValueProblem } from '../../serde/schemas/value-problem.ts';
+import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
 import type { FileSeed, GeneratedSeed, Project, ProjectSchema, ProjectTopic } from './project.ts';
 
 export type RegisteredSchema = ProjectSchema & { readonly id: number };
@@ -28,7 +28,7 @@ export type SeedRecord = PackedRecord & {
 };
 
 /** Returns a topic's seed records. Each call iterates over all of them from the start. */
-export type SeedRecords = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
+export type SeedRecordSource = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
 
 /**
  * Builds the error for a topic that cannot be seeded. The message includes the line of the seed in the project file.
@@ -46,7 +46,7 @@ export async function openSeedRecords(
   project: Project,
   topic: ProjectTopic,
   schemas: SeedSchemas,
-): Promise<SeedRecords> {
+): Promise<SeedRecordSource> {
   const { seed } = topic;
   if (seed === null) return () => [];
   try {
@@ -62,7 +62,7 @@ export async function openSeedRecords(
     }
     return records;
   } catch (error) {
-    const isExpected = [UnreadableFile, InvalidSchema, ValueProblem].some((type) => error instanceof type);
+    const isExpected = [UnreadableFile, InvalidSchema, SchemaValueError].some((type) => error instanceof type);
     throw isExpected && error instanceof Error ? createSeedError(project, topic, error.message) : error;
   }
 }
@@ -70,7 +70,7 @@ export async function openSeedRecords(
 function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: GeneratedSeed, schemas: SeedSchemas) {
   if (keyField !== undefined && schemas.key !== null)
     throw new InvalidSchema('keyField and keySchema exclude each other');
-  const planOf = (schema: RegisteredSchema | null): KeyOrValuePlan | null =>
+  const planOf = (schema: RegisteredSchema | null): KeyOrValueGenerationPlan | null =>
     schema && { kind: 'schema', schema, message: schema.message };
   const make = createMessageGenerator(
     {
@@ -144,7 +144,7 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
     try {
       return addConfluentFraming(schema.id, writer.messageIndexes, writeText(writer, decodeUtf8(bytes), fieldNames));
     } catch (error) {
-      if (!(error instanceof ValueProblem)) throw error;
+      if (!(error instanceof SchemaValueError)) throw error;
       throw new UnreadableFile(`${origin} does not fit the schema ${schema.subject}: ${error.message}`);
     }
   };
@@ -157,13 +157,13 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
   // Reject binary data. A leading zero byte suggests that it is already in a schema registry's wire format.
-  if (text === null || text.startsWith('\0')) throw new ValueProblem([], 'it is binary; give the value as JSON');
+  if (text === null || text.startsWith('\0')) throw new SchemaValueError([], 'it is binary; give the value as JSON');
   try {
     const value = parseJson(text);
     return fieldNames === null ? writer.write(value) : writeRow(writer, withFieldNames(value, fieldNames), new Set());
   } catch (error) {
     if (error instanceof JsonProblem) return writer.write(text);
-    if (!(error instanceof ValueProblem) || /^\s*[{[]/.test(text)) throw error;
+    if (!(error instanceof SchemaValueError) || /^\s*[{[]/.test(text)) throw error;
     return writer.write(text);
   }
 }
@@ -191,7 +191,7 @@ function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>):
   try {
     return writer.write(row);
   } catch (error) {
-    const [column] = error instanceof ValueProblem ? error.path : [];
+    const [column] = error instanceof SchemaValueError ? error.path : [];
     if (!isObject(row) || typeof column !== 'string' || retried.has(column)) throw error;
     const other = reinterpretCell(row.get(column));
     if (other === undefined) throw error;

@@ -4,13 +4,13 @@
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { exceededRetentionMs } from '../../contract/retention-configs.ts';
 import { formatPeriod } from '../../rehearsal/timeline/format.ts';
-import type { SeedRecords } from './seed-records.ts';
+import type { SeedRecordSource } from './seed-records.ts';
 
 /** Returns a warning if the oldest seed record is past the topic's retention, and null otherwise. */
 export async function findSeedRetentionWarning(
   handlers: Pick<EndpointHandlers, 'topic.configs'>,
   topic: string,
-  records: SeedRecords,
+  records: SeedRecordSource,
   nowMs: number,
 ): Promise<string | null> {
   let oldest = Infinity;

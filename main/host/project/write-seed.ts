@@ -8,13 +8,13 @@
 import { encodeBase64 } from '../../core/bytes.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
-import type { SeedRecord, SeedRecords } from './seed-records.ts';
+import type { SeedRecord, SeedRecordSource } from './seed-records.ts';
 import type { SeedTarget, StoredRecord } from './seed-target.ts';
 
 export type WriteSeedOptions = {
   readonly target: SeedTarget;
   readonly store: SeedProgressStore;
-  readonly records: SeedRecords;
+  readonly records: SeedRecordSource;
   readonly schemaIds: string;
   /** Identifies the seed's content. It is saved on completion, so that a later change to the seed can be detected. */
   readonly source: string;

@@ -2,8 +2,13 @@
 // settings), without changing any real cluster. Pure.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
-import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import type { Finding, FixAction } from '../../contract/findings.ts';
+import type {
+  ClusterShape,
+  ConfigValues,
+  ClusterShapePartition,
+  ClusterShapeTopic,
+} from '../../contract/cluster-shape.ts';
+import type { Finding, HealthFindingFixAction } from '../../contract/findings.ts';
 
 /**
  * Whether a finding's fix can be applied to a clone. The fix must have actions, and they may only move replicas or
@@ -17,7 +22,7 @@ export function isFixApplicable({ fix }: Finding): boolean {
  * Returns the cluster shape that results from the fix actions. If two actions change the same partition or setting, the
  * later one wins.
  */
-export function applyFixActions(shape: ClusterShape, actions: readonly FixAction[]): ClusterShape {
+export function applyFixActions(shape: ClusterShape, actions: readonly HealthFindingFixAction[]): ClusterShape {
   const replicasByName = new Map<string, readonly number[]>();
   const settingsByTopic = new Map<string, ConfigValues>();
   for (const action of actions) {
@@ -37,7 +42,7 @@ export function applyFixActions(shape: ClusterShape, actions: readonly FixAction
   return { ...shape, topics };
 }
 
-function withSettings(topic: ShapeTopic, settings: ConfigValues | undefined): ShapeTopic {
+function withSettings(topic: ClusterShapeTopic, settings: ConfigValues | undefined): ClusterShapeTopic {
   if (settings === undefined) return topic;
   const { 'min.insync.replicas': minimum, 'unclean.leader.election.enable': unclean } = settings;
   return {
@@ -50,10 +55,10 @@ function withSettings(topic: ShapeTopic, settings: ConfigValues | undefined): Sh
 }
 
 function withReplicas(
-  partition: ShapePartition,
+  partition: ClusterShapePartition,
   replicas: readonly number[] | undefined,
   fenced: ReadonlySet<number>,
-): ShapePartition {
+): ClusterShapePartition {
   // Leave an offline partition unchanged, because its new replicas would have no leader to copy from.
   if (replicas === undefined || partition.leader < 0) return partition;
   // After a reassignment, the added replicas are in sync unless their broker is fenced. An existing replica that was

@@ -2,7 +2,7 @@
 
 import type {
   OutageOutcome,
-  OutcomeListName,
+  OutageOutcomeListName,
   RehearsalDifference,
   RehearsalResult,
 } from '../../contract/rehearsal-result.ts';
@@ -79,7 +79,7 @@ function findDifferences(
   observed: OutageOutcome,
   unknown: RehearsalPlan['prediction']['unknown'],
 ): RehearsalDifference[] {
-  const compareList = (field: OutcomeListName, undecided: readonly string[]): RehearsalDifference[] => {
+  const compareList = (field: OutageOutcomeListName, undecided: readonly string[]): RehearsalDifference[] => {
     const only = (side: RehearsalDifference['only'], names: readonly string[], others: ReadonlySet<string>) =>
       names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
     return [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { CheckReport, Finding } from '../../contract/findings.ts';
+import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
 import type { OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
 import { buildComparisonRows, describeProductionRelevance } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutcomes } from './compare-outcomes.ts';
@@ -33,7 +33,7 @@ const nothingFails: OutageObservation = {
   cannotCommit: new Map(),
 };
 
-function reportOf(shape: ClusterShape, ...findings: Finding[]): CheckReport {
+function reportOf(shape: ClusterShape, ...findings: Finding[]): HealthCheckReport {
   return { shape, findings, notChecked: [], passed: [] };
 }
 

@@ -3,10 +3,10 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { CloneNote, ClonePlan } from '../../contract/clone-views.ts';
-import type { ClusterShape, ShapeGroup } from '../../contract/cluster-shape.ts';
-import type { CheckReport, Finding } from '../../contract/findings.ts';
-import { toOutageCluster } from '../../contract/outage/from-shape.ts';
-import type { OutageGroup } from '../../contract/outage/outage-cluster.ts';
+import type { ClusterShape, ClusterShapeGroup } from '../../contract/cluster-shape.ts';
+import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
+import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
+import type { GroupBeforeOutage } from '../../contract/outage/outage-cluster.ts';
 import { formatOutageTarget, parseOutageTarget, type OutageTarget } from '../../contract/outage/outage-targets.ts';
 import { predictOutage, type OutagePrediction } from '../../contract/outage/predict-outage.ts';
 import { whyNotRehearsable, type RehearsalSubject } from '../../contract/rehearsal-views.ts';
@@ -26,7 +26,7 @@ export type RehearsalPlan = {
   /** The clone's nodes that are stopped to simulate the outage. */
   readonly stoppedIds: readonly number[];
   /** The groups to test, with the partitions of the clone that each reads. */
-  readonly groups: readonly OutageGroup[];
+  readonly groups: readonly GroupBeforeOutage[];
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
   /** The topics that the outage affects. They are preferred when choosing the topics that get continuous traffic. */
@@ -45,7 +45,11 @@ const nodesMax = 24;
  * Plans the rehearsal of a finding or an outage. Throws ClusterError if it cannot be rehearsed, for example because the
  * finding, broker or rack does not exist, or because `appliesFix` is set and there is no fix.
  */
-export function planRehearsal(report: CheckReport, subject: RehearsalSubject, appliesFix: boolean): RehearsalPlan {
+export function planRehearsal(
+  report: HealthCheckReport,
+  subject: RehearsalSubject,
+  appliesFix: boolean,
+): RehearsalPlan {
   if (report.shape.isQuorumUnreachable === true) {
     const message = 'the cluster has no active controller, so its metadata may be outdated and cannot be rehearsed';
     throw new ClusterError('NOT_REHEARSABLE', message, 'restore the quorum first');
@@ -53,7 +57,7 @@ export function planRehearsal(report: CheckReport, subject: RehearsalSubject, ap
   const finding = 'findingId' in subject ? requireRehearsable(report, subject.findingId) : null;
   const texts = 'without' in subject ? subject.without : outageOf(finding);
   const targets = [...new Set(texts)].map((text) => requireTarget(report.shape, text));
-  const harmed = listHarmedTopics(predictOutage(toOutageCluster(report.shape), targets));
+  const harmed = listHarmedTopics(predictOutage(toClusterBeforeOutage(report.shape), targets));
   const affectedTopics = finding === null || finding.affected.topics.length === 0 ? harmed : finding.affected.topics;
   const fixes = (finding === null ? findRelatedFindings(report, harmed) : [finding]).filter(isFixApplicable);
   if (appliesFix && fixes.length === 0) {
@@ -69,7 +73,7 @@ export function planRehearsal(report: CheckReport, subject: RehearsalSubject, ap
     !state.downIds.includes(id) && (brokerIds.includes(id) || (rack !== null && racks.includes(rack)));
   const cloned = limitToClone(source, clone);
   const groups = chooseGroups(cloned, targets);
-  const tested = toOutageCluster({ ...cloned, groups });
+  const tested = toClusterBeforeOutage({ ...cloned, groups });
   const fixTexts = [...new Set(fixes.map(({ fix }) => fix.text))];
   const untested = source.groups.filter((group) => !groups.includes(group)).map(({ groupId }) => groupId);
   const untestedNote: CloneNote = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
@@ -87,7 +91,7 @@ export function planRehearsal(report: CheckReport, subject: RehearsalSubject, ap
   };
 }
 
-function requireRehearsable({ findings }: CheckReport, findingId: string): Finding {
+function requireRehearsable({ findings }: HealthCheckReport, findingId: string): Finding {
   const finding = findings.find(({ id }) => id === findingId);
   if (finding === undefined) {
     const ids = findings.filter((each) => whyNotRehearsable(each) === null).map(({ id }) => id);
@@ -119,7 +123,7 @@ function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[
 }
 
 /** Returns the findings that suggest an outage to rehearse and affect at least one of the given topics. */
-function findRelatedFindings({ findings }: CheckReport, topics: readonly string[]): Finding[] {
+function findRelatedFindings({ findings }: HealthCheckReport, topics: readonly string[]): Finding[] {
   const harmed = new Set(topics);
   return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
 }
@@ -162,9 +166,9 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
  * Chooses up to `groupsMax` groups to test, including one for each predicted reason why a group stops. Share groups are
  * left out, because they depend on `__share_group_state`, which clients cannot write to directly.
  */
-function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ShapeGroup[] {
+function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ClusterShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];
-  const { groupCauses } = predictOutage(toOutageCluster(shape), targets);
+  const { groupCauses } = predictOutage(toClusterBeforeOutage(shape), targets);
   const causes = new Map(groupCauses.map(({ groupId, cause }) => [groupId, cause]));
   const candidates = shape.groups.filter(({ type }) => type !== 'share');
   return [...groupBy(candidates, ({ groupId }) => causes.get(groupId)).values()]

@@ -6,7 +6,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { RehearsalOutputs } from '../../contract/endpoints/rehearsals.ts';
-import type { CheckReport } from '../../contract/findings.ts';
+import type { HealthCheckReport } from '../../contract/findings.ts';
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
 import type { RehearsalProgress, RehearsalView } from '../../contract/rehearsal-views.ts';
 import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
@@ -21,7 +21,7 @@ export type RehearsalServices = {
 
 export type RehearsalHostOptions = RehearsalServices & {
   readonly runtime: Runtime;
-  check(): Promise<CheckReport> | CheckReport;
+  check(): Promise<HealthCheckReport> | HealthCheckReport;
   push(progress: RehearsalProgress): void;
 };
 
@@ -103,7 +103,7 @@ export class RehearsalHost {
    * Runs the health check on the source cluster. If the rehearsal is cancelled, throws immediately instead of waiting
    * for the check, which can be slow.
    */
-  async #check(signal: AbortSignal): Promise<CheckReport> {
+  async #check(signal: AbortSignal): Promise<HealthCheckReport> {
     const cancelled = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null)));
     const report = signal.aborted ? null : await Promise.race([this.#options.check(), cancelled]);
     if (report === null) throw new ClusterError('CANCELLED', 'the rehearsal was cancelled');

@@ -6,7 +6,7 @@
 // too.
 
 import type { CloneNote } from '../../contract/clone-views.ts';
-import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapeBroker, ClusterShapePartition } from '../../contract/cluster-shape.ts';
 
 export type SourceStateReproduction = {
   readonly shape: ClusterShape;
@@ -23,7 +23,7 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   const controllerId = Math.max(0, ...[...source.brokers, ...voters].map(({ id }) => id)) + 1;
   const placeholders = new Set<number>();
   const laggingTopics = new Set<string>();
-  const placeReplicas = (topic: string, partition: ShapePartition): ShapePartition => {
+  const placeReplicas = (topic: string, partition: ClusterShapePartition): ClusterShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
     // List the source's current leader first, so that it also leads in the clone. If the outage takes down the quorum,
@@ -43,7 +43,7 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   }));
   const brokers = [
     ...source.brokers.map((broker) => ({ ...broker, isFenced: false })),
-    ...[...placeholders].map((id): ShapeBroker => {
+    ...[...placeholders].map((id): ClusterShapeBroker => {
       return { id, rack: null, isRackKnown: true, isFenced: false, settings: null, logDirs: null };
     }),
   ];

@@ -1,21 +1,21 @@
 // Runs every health check on the data that was read from a cluster, and lists what could not be checked. Pure.
 
-import type { ClusterShape, ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
 import {
-  checkNames,
+  healthCheckNames,
   findingLevels,
-  type CheckId,
-  type CheckReport,
+  type HealthCheckId,
+  type HealthCheckReport,
   type UncheckedData,
 } from '../../contract/findings.ts';
 import { checkDisks } from './disk-check.ts';
-import { retentionOf, type Evidence, type EvidencePart } from './evidence.ts';
+import { retentionOf, type HealthCheckInput, type HealthCheckInputPart } from './evidence.ts';
 import { checkGroups } from './group-checks.ts';
 import { checkLogs } from './log-checks.ts';
 import { checkQuorum } from './quorum-check.ts';
 import { checkReplication } from './replication-checks.ts';
 
-const checkIds = Object.keys(checkNames) as readonly CheckId[];
+const checkIds = Object.keys(healthCheckNames) as readonly HealthCheckId[];
 const placementChecks = [
   'unsafe-to-stop',
   'restart-stops-writes',
@@ -30,65 +30,66 @@ const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-
  * Describes the consequence of failing to read each kind of cluster data. `what` is the data's display name, `checks`
  * lists the checks that need it, and `level` is the severity of the worst finding that could be missed.
  */
-const missingDataImpact: Readonly<Record<ShapePart | EvidencePart, Pick<UncheckedData, 'what' | 'level' | 'checks'>>> =
-  {
-    topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
-    'topic-settings': {
-      what: 'Topic settings',
-      level: 'critical',
-      checks: [
-        ...placementChecks,
-        'retention-overtakes-group',
-        'disk-filling',
-        'state-topic-cleanup',
-        'timestamps-defeat-retention',
-      ],
-    },
-    'broker-settings': {
-      what: 'Broker settings',
-      level: 'warning',
-      checks: ['single-replica', 'weak-internal-topic', 'offsets-expire', 'hanging-transaction'],
-    },
-    racks: { what: 'Racks', level: 'critical', checks: ['rack-loss', 'fragile-quorum'] },
-    'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
-    quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
-    'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
-    // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
-    moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
-    'log-dirs': {
-      what: 'Log directories',
-      level: 'critical',
-      checks: ['retention-overtakes-group', 'disk-filling', 'state-topic-cleanup'],
-    },
-    'disk-sizes': { what: 'Disk sizes', level: 'critical', checks: ['disk-filling'] },
-    offsets: { what: 'Log offsets', level: 'critical', checks: [...groupChecks, ...recordChecks] },
-    groups: { what: 'Groups', level: 'critical', checks: groupChecks },
-    'group-members': { what: 'Group members', level: 'warning', checks: ['stalled-group', 'offsets-expire'] },
-    'group-offsets': { what: 'Committed offsets', level: 'critical', checks: groupChecks },
-    'record-ages': {
-      what: 'Ages of unread records',
-      level: 'warning',
-      checks: ['retention-overtakes-group', 'stalled-group'],
-    },
-    timestamps: {
-      what: 'Largest timestamps',
-      level: 'critical',
-      checks: ['offsets-expire', 'timestamps-defeat-retention'],
-    },
-    transactions: { what: 'Open transactions', level: 'critical', checks: ['hanging-transaction'] },
-    producers: { what: 'Producers', level: 'warning', checks: ['producer-ids'] },
-    'producer-sample': { what: 'Producers of less recently written topics', level: 'info', checks: ['producer-ids'] },
-    progress: {
-      what: 'Changes over time',
-      level: 'warning',
-      checks: ['disk-filling', 'stalled-group', 'producer-ids'],
-    },
-  };
+const missingDataImpact: Readonly<
+  Record<ClusterDataKind | HealthCheckInputPart, Pick<UncheckedData, 'what' | 'level' | 'checks'>>
+> = {
+  topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
+  'topic-settings': {
+    what: 'Topic settings',
+    level: 'critical',
+    checks: [
+      ...placementChecks,
+      'retention-overtakes-group',
+      'disk-filling',
+      'state-topic-cleanup',
+      'timestamps-defeat-retention',
+    ],
+  },
+  'broker-settings': {
+    what: 'Broker settings',
+    level: 'warning',
+    checks: ['single-replica', 'weak-internal-topic', 'offsets-expire', 'hanging-transaction'],
+  },
+  racks: { what: 'Racks', level: 'critical', checks: ['rack-loss', 'fragile-quorum'] },
+  'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
+  quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
+  'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
+  // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
+  moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
+  'log-dirs': {
+    what: 'Log directories',
+    level: 'critical',
+    checks: ['retention-overtakes-group', 'disk-filling', 'state-topic-cleanup'],
+  },
+  'disk-sizes': { what: 'Disk sizes', level: 'critical', checks: ['disk-filling'] },
+  offsets: { what: 'Log offsets', level: 'critical', checks: [...groupChecks, ...recordChecks] },
+  groups: { what: 'Groups', level: 'critical', checks: groupChecks },
+  'group-members': { what: 'Group members', level: 'warning', checks: ['stalled-group', 'offsets-expire'] },
+  'group-offsets': { what: 'Committed offsets', level: 'critical', checks: groupChecks },
+  'record-ages': {
+    what: 'Ages of unread records',
+    level: 'warning',
+    checks: ['retention-overtakes-group', 'stalled-group'],
+  },
+  timestamps: {
+    what: 'Largest timestamps',
+    level: 'critical',
+    checks: ['offsets-expire', 'timestamps-defeat-retention'],
+  },
+  transactions: { what: 'Open transactions', level: 'critical', checks: ['hanging-transaction'] },
+  producers: { what: 'Producers', level: 'warning', checks: ['producer-ids'] },
+  'producer-sample': { what: 'Producers of less recently written topics', level: 'info', checks: ['producer-ids'] },
+  progress: {
+    what: 'Changes over time',
+    level: 'warning',
+    checks: ['disk-filling', 'stalled-group', 'producer-ids'],
+  },
+};
 
 /** The ids of the kinds of data that a report can list in `notChecked`. */
 export const notCheckedIds: readonly string[] = Object.keys(missingDataImpact);
 
-export function buildCheckReport(evidence: Evidence): CheckReport {
+export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport {
   const { shape } = evidence;
   const findings = [
     ...checkReplication(shape),
@@ -113,7 +114,11 @@ export function buildCheckReport(evidence: Evidence): CheckReport {
 /**
  * Lists the data that the checks need but that is missing from the cluster's successful responses, such as disk sizes.
  */
-function unreportedFacts({ brokers, quorum, topics }: ClusterShape): readonly ShapeGap<ShapePart | EvidencePart>[] {
+function unreportedFacts({
+  brokers,
+  quorum,
+  topics,
+}: ClusterShape): readonly MissingClusterData<ClusterDataKind | HealthCheckInputPart>[] {
   const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
   const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));
   const sizeless = brokers.filter(({ logDirs }) =>
@@ -122,7 +127,7 @@ function unreportedFacts({ brokers, quorum, topics }: ClusterShape): readonly Sh
     ),
   );
   const policyless = topics.filter((topic) => topic.effectiveSettings !== null && retentionOf(topic) === null);
-  const gaps: readonly ShapeGap<ShapePart | EvidencePart>[] = [
+  const gaps: readonly MissingClusterData<ClusterDataKind | HealthCheckInputPart>[] = [
     {
       part: 'controller-racks',
       reason: 'Kafka does not report the rack of a controller that is not a broker',

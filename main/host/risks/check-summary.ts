@@ -4,8 +4,8 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import { findingLevels, type CheckReport, type FindingLevel } from '../../contract/findings.ts';
-import { toOutageCluster } from '../../contract/outage/from-shape.ts';
+import { findingLevels, type HealthCheckReport, type FindingLevel } from '../../contract/findings.ts';
+import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
 import { predictEachOutage, type OutageTableRow } from '../../contract/outage/outage-table.ts';
 import { formatOutageTarget, listOutageTargets, type OutageTarget } from '../../contract/outage/outage-targets.ts';
 import { predictOutage, type OutagePrediction } from '../../contract/outage/predict-outage.ts';
@@ -17,7 +17,7 @@ type ClusterFacts = {
 };
 
 export type CheckSummary = ClusterFacts &
-  Omit<CheckReport, 'shape'> & {
+  Omit<HealthCheckReport, 'shape'> & {
     /** The result of stopping each broker and each rack in turn. */
     readonly outages: readonly OutageTableRow[];
   };
@@ -28,7 +28,7 @@ export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without
  * The result of `--fail-on`. `incomplete` means that nothing was found that fails the check, but some data that it
  * needs is missing.
  */
-export type FailOnVerdict = 'passed' | 'failed' | 'incomplete';
+export type CheckThresholdResult = 'passed' | 'failed' | 'incomplete';
 
 function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShape): ClusterFacts {
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
@@ -36,8 +36,8 @@ function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShap
   return { clusterId, readWallMs, counts };
 }
 
-export function summarizeCheck({ shape, findings, notChecked, passed }: CheckReport): CheckSummary {
-  return { ...factsOf(shape), findings, notChecked, passed, outages: predictEachOutage(toOutageCluster(shape)) };
+export function summarizeCheck({ shape, findings, notChecked, passed }: HealthCheckReport): CheckSummary {
+  return { ...factsOf(shape), findings, notChecked, passed, outages: predictEachOutage(toClusterBeforeOutage(shape)) };
 }
 
 /**
@@ -45,7 +45,7 @@ export function summarizeCheck({ shape, findings, notChecked, passed }: CheckRep
  * is not reported as a harmless outage.
  */
 export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTarget[]): OutageSummary {
-  const cluster = toOutageCluster(shape);
+  const cluster = toClusterBeforeOutage(shape);
   const controllers = (shape.quorum?.voters ?? []).map(({ id }): OutageTarget => ({ kind: 'broker', id }));
   const known = new Set([...listOutageTargets(cluster.brokers), ...controllers].map(formatOutageTarget));
   const without = [...new Set(targets.map(formatOutageTarget))];
@@ -62,10 +62,10 @@ export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTar
  * data to disregard.
  */
 export function computeCheckVerdict(
-  { findings, notChecked }: Pick<CheckReport, 'findings' | 'notChecked'>,
+  { findings, notChecked }: Pick<HealthCheckReport, 'findings' | 'notChecked'>,
   threshold: FindingLevel,
   ignored: readonly string[],
-): FailOnVerdict {
+): CheckThresholdResult {
   const counts = (level: FindingLevel, id: string, checks: readonly string[]): boolean =>
     findingLevels.indexOf(level) <= findingLevels.indexOf(threshold) &&
     !ignored.includes(id) &&
@@ -78,7 +78,7 @@ export function computeCheckVerdict(
  * Computes the `--fail-on` verdict for a predicted outage. Any unavailability or unclean election fails, whichever
  * severity the user chose.
  */
-export function computeOutageVerdict(prediction: OutagePrediction): FailOnVerdict {
+export function computeOutageVerdict(prediction: OutagePrediction): CheckThresholdResult {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;
   const lists = [offline, writesRefused, uncleanElections, groupsStopped];
   if (quorumLost === true || lists.some((list) => list.length > 0)) return 'failed';

@@ -1,12 +1,12 @@
 // Checks for log directories that have failed, are nearly full or are filling up, and for topics that never shrink.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
-import type { ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
 import type { LogDirContents } from '../../cluster/shape/read-brokers.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatBytes, formatDuration, formatPercent, plural } from '../../rehearsal/timeline/format.ts';
-import { observedMs, retentionOf, stallThresholdMs, type Evidence } from './evidence.ts';
+import { observedMs, retentionOf, stallThresholdMs, type HealthCheckInput } from './evidence.ts';
 import { counted, finding } from './finding.ts';
 
 const usedShareWarning = 0.8;
@@ -22,7 +22,7 @@ const freeSpace =
   'Add disk space, move replicas to other brokers, or lower the retention of the largest topics. retention.bytes ' +
   'applies to each replica of each partition, and can be exceeded by one segment.';
 
-export function checkDisks(evidence: Evidence): Finding[] {
+export function checkDisks(evidence: HealthCheckInput): Finding[] {
   const dirs = evidence.shape.brokers.flatMap(({ id, logDirs }) => (logDirs ?? []).map((dir) => ({ id, ...dir })));
   const failed = dirs.filter(({ error }) => error !== null);
   const measured = dirs.flatMap(({ id, path, error, totalBytes, usableBytes }) =>
@@ -87,18 +87,18 @@ export function checkDisks(evidence: Evidence): Finding[] {
  * Whether the topic's disk usage grows without limit, because neither retention nor compaction applies. Returns false
  * for repartition and internal topics, whose records are deleted by Kafka Streams or by a coordinator.
  */
-function isUnbounded(topic: ShapeTopic): boolean {
+function isUnbounded(topic: ClusterShapeTopic): boolean {
   const retention = retentionOf(topic);
   if (retention === null || topic.isInternal || topic.name.endsWith('-repartition')) return false;
   if (retention.compacts || (isTiered(topic) && localLimits(topic).some(Number.isFinite))) return false;
   return !retention.deletes || (retention.retentionMs < 0 && retention.retentionBytes < 0);
 }
 
-const isTiered = ({ effectiveSettings }: ShapeTopic): boolean =>
+const isTiered = ({ effectiveSettings }: ClusterShapeTopic): boolean =>
   isTrueSetting(effectiveSettings?.['remote.storage.enable']);
 
 /** Returns the time and size limits of a replica on the broker's own disk. Infinity means no limit. */
-function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {
+function localLimits(topic: ClusterShapeTopic): readonly [ms: number, bytes: number] {
   const retention = retentionOf(topic);
   if (retention?.deletes !== true) return [Infinity, Infinity];
   const limit = (localSetting: string, total: number): number => {
@@ -116,8 +116,8 @@ function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {
  * Out-of-sync replicas are left out too, because they grow faster while catching up.
  */
 function forecastGrowth(
-  evidence: Evidence,
-  topics: ReadonlyMap<string, ShapeTopic>,
+  evidence: HealthCheckInput,
+  topics: ReadonlyMap<string, ClusterShapeTopic>,
   { id, path }: { readonly id: number; readonly path: string },
 ): number {
   const elapsedMs = observedMs(evidence);

@@ -1,12 +1,12 @@
 // Test helpers that run the health checks on a hand-built ClusterShape.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { CheckReport, Finding } from '../../contract/findings.ts';
+import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
 import { buildCheckReport } from './check-report.ts';
-import type { Evidence } from './evidence.ts';
+import type { HealthCheckInput } from './evidence.ts';
 
 /** Returns `shape` as the first of two samples, with its read time moved back by `agoMs`. */
-export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence, 'earlier'> {
+export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<HealthCheckInput, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }
 
@@ -14,7 +14,7 @@ export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence,
  * Runs the health checks on a ClusterShape. By default, the cluster is unchanged between the two samples and has no old
  * records.
  */
-export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {}): CheckReport {
+export function reportOf(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): HealthCheckReport {
   return buildCheckReport({
     shape,
     logDirs: new Map(),
@@ -30,11 +30,11 @@ export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {})
   });
 }
 
-export function findingIds(shape: ClusterShape, overrides: Partial<Evidence> = {}): string[] {
+export function findingIds(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): string[] {
   return reportOf(shape, overrides).findings.map(({ id }) => id);
 }
 
-export function findingOf(shape: ClusterShape, id: string, overrides: Partial<Evidence> = {}): Finding {
+export function findingOf(shape: ClusterShape, id: string, overrides: Partial<HealthCheckInput> = {}): Finding {
   const found = reportOf(shape, overrides).findings.find((each) => each.id === id);
   if (found === undefined) throw new Error(`no finding ${id} among ${findingIds(shape, overrides).join(', ')}`);
   return found;

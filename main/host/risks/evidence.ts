@@ -1,7 +1,13 @@
 // The input of the health checks: up to two samples of a cluster, plus data about its logs that a ClusterShape does not
 // contain, such as timestamps and producer counts.
 
-import type { ClusterShape, ShapeGap, ShapeGroup, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type {
+  ClusterShape,
+  MissingClusterData,
+  ClusterShapeGroup,
+  ClusterShapePartition,
+  ClusterShapeTopic,
+} from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
 import { parseRetentionConfigs, type RetentionConfigs } from '../../contract/retention-configs.ts';
 import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
@@ -19,7 +25,7 @@ export const retentionWarningFraction = 0.8;
 export const stallThresholdMs = 60_000;
 export const producersPerPartitionMax = 1000;
 
-export type EvidencePart =
+export type HealthCheckInputPart =
   | 'record-ages'
   | 'timestamps'
   | 'transactions'
@@ -33,7 +39,7 @@ export type EvidencePart =
  * The data that the health checks evaluate. The maps declared here are keyed by `topic-partition` unless stated
  * otherwise. A missing entry means that the value is unknown or was not needed.
  */
-export type Evidence = ClusterSnapshot & {
+export type HealthCheckInput = ClusterSnapshot & {
   /** An earlier sample, or null if only one was taken. */
   readonly earlier: ClusterSnapshot | null;
   readonly maxTimestamps: ReadonlyMap<string, number>;
@@ -53,14 +59,14 @@ export type Evidence = ClusterSnapshot & {
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
-  readonly gaps: readonly ShapeGap<EvidencePart>[];
+  readonly gaps: readonly MissingClusterData<HealthCheckInputPart>[];
 };
 
 /** The position of one group in one partition. */
 export type GroupPosition = {
-  readonly group: ShapeGroup;
-  readonly topic: ShapeTopic;
-  readonly partition: ShapePartition;
+  readonly group: ClusterShapeGroup;
+  readonly topic: ClusterShapeTopic;
+  readonly partition: ClusterShapePartition;
   /** The partition's name, as `topic-partition`. */
   readonly name: string;
   readonly committed: number;
@@ -101,7 +107,7 @@ export function listPositions(shape: ClusterShape): GroupPosition[] {
  * unread offset is ignored, because it may be a transaction marker.
  */
 export function hasUnreadBelow(
-  { nextRecords }: Evidence,
+  { nextRecords }: HealthCheckInput,
   position: GroupPosition,
   offset: number | undefined,
 ): boolean {
@@ -116,7 +122,7 @@ const retentions = new WeakMap<object, RetentionConfigs>();
  * Returns a topic's retention configs, or null if they are unknown. The result is cached, because it is needed for
  * every group and partition.
  */
-export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs | null {
+export function retentionOf({ effectiveSettings }: ClusterShapeTopic): RetentionConfigs | null {
   if (effectiveSettings?.['cleanup.policy'] === undefined) return null;
   const retention =
     retentions.get(effectiveSettings) ??
@@ -132,6 +138,6 @@ export function maxBrokerSetting({ brokers }: ClusterShape, name: string): numbe
 }
 
 /** The time between the two samples, or 0 if only one was taken. */
-export function observedMs({ shape, earlier }: Evidence): number {
+export function observedMs({ shape, earlier }: HealthCheckInput): number {
   return earlier === null ? 0 : shape.readWallMs - earlier.shape.readWallMs;
 }

@@ -1,8 +1,19 @@
 // Helpers that all checks use to build their findings and the commands of their fixes.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
-import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import type { AffectedResources, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
+import type {
+  ClusterShape,
+  ConfigValues,
+  ClusterShapePartition,
+  ClusterShapeTopic,
+} from '../../contract/cluster-shape.ts';
+import type {
+  AffectedResources,
+  HealthCheckId,
+  Finding,
+  HealthFindingFix,
+  HealthFindingFixAction,
+} from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
@@ -10,26 +21,26 @@ import { formatPartitionRanges } from '../../rehearsal/timeline/partitions-text.
 
 const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
 
-export type LocatedPartition = { readonly topic: ShapeTopic; readonly partition: ShapePartition };
+export type PartitionWithTopic = { readonly topic: ClusterShapeTopic; readonly partition: ClusterShapePartition };
 
 type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
   readonly affected: Partial<AffectedResources>;
   readonly outage?: Finding['outage'];
   /** The suggested fix. A plain string is advice without commands or automatic actions. */
-  readonly fix: Fix | string;
+  readonly fix: HealthFindingFix | string;
 };
 
 /**
  * Returns a list with one finding, or an empty list if `draft.details` is empty. The part of `id` before any colon
  * identifies the check.
  */
-export function finding(id: CheckId | `${CheckId}:${string}`, draft: Draft): Finding[] {
+export function finding(id: HealthCheckId | `${HealthCheckId}:${string}`, draft: Draft): Finding[] {
   const { level, title, consequence, details, affected, outage = null, fix } = draft;
   if (details.length === 0) return [];
   return [
     {
       id,
-      check: id.split(':')[0] as CheckId,
+      check: id.split(':')[0] as HealthCheckId,
       level,
       title,
       consequence,
@@ -53,7 +64,7 @@ export function counted(count: number, one: string, many: string): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
-export const topicsOf = (located: readonly LocatedPartition[]): ShapeTopic[] =>
+export const topicsOf = (located: readonly PartitionWithTopic[]): ClusterShapeTopic[] =>
   distinct(located.map(({ topic }) => topic));
 
 /**
@@ -62,7 +73,7 @@ export const topicsOf = (located: readonly LocatedPartition[]): ShapeTopic[] =>
  */
 export function findAffectedResources(
   shape: ClusterShape,
-  located: readonly LocatedPartition[],
+  located: readonly PartitionWithTopic[],
 ): Omit<AffectedResources, 'brokers'> {
   const topics = topicsOf(located).map(({ name }) => name);
   const partitions = located.map(({ topic, partition }) => partitionName(topic.name, partition.partition));
@@ -80,7 +91,7 @@ export function findAffectedResources(
  * Describes partitions in lines such as `orders, partitions 0–2: 1 replica`. A topic's partitions share a line if their
  * description is the same.
  */
-export function formatPartitionLines<Item extends LocatedPartition>(
+export function formatPartitionLines<Item extends PartitionWithTopic>(
   located: readonly Item[],
   describe: (item: Item) => string,
 ): string[] {
@@ -103,7 +114,7 @@ export function kafkaCommand(tool: string, ...args: readonly (string | number)[]
   return `kafka-${tool}.sh ${bootstrap} ${args.map((each) => quote(String(each))).join(' ')}`;
 }
 
-export type ConfigOrMoveAction = Exclude<FixAction, { kind: 'abort-transaction' }>;
+export type ConfigOrMoveAction = Exclude<HealthFindingFixAction, { kind: 'abort-transaction' }>;
 
 export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigOrMoveAction => ({
   kind: 'set-topic-settings',
@@ -116,7 +127,7 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
  * reassignment, the commands are joined with `&&`, because raising `min.insync.replicas` after a failed reassignment
  * can stop writes.
  */
-export function buildFix(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
+export function buildFix(text: string, actions: readonly ConfigOrMoveAction[]): HealthFindingFix {
   const commands = actions.flatMap(commandsOf);
   const hasMoves = actions.some(({ kind }) => kind === 'move-replicas');
   return { text, commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };

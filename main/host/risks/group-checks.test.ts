@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { ConfigValues, ShapeGroup, ShapePartition } from '../../contract/cluster-shape.ts';
+import type { ConfigValues, ClusterShapeGroup, ClusterShapePartition } from '../../contract/cluster-shape.ts';
 import { earlierSample, findingIds, findingOf } from './evidence.test-kit.ts';
 
 const dayMs = 86_400_000;
 const empty = { memberCount: 0, state: 'Empty', subscribedTopics: [], assignment: [] };
 
-type Options = { group?: Partial<ShapeGroup>; log?: Partial<ShapePartition>; settings?: ConfigValues };
+type Options = { group?: Partial<ClusterShapeGroup>; log?: Partial<ClusterShapePartition>; settings?: ConfigValues };
 
 /**
  * Builds a cluster in which one group has committed the given offsets, one per partition of `orders`. Each partition

@@ -1,7 +1,7 @@
 // The health checks of consumer groups, such as records that retention deletes before they are read, groups that make
 // no progress, and committed offsets that may expire.
 
-import type { ShapeGroup } from '../../contract/cluster-shape.ts';
+import type { ClusterShapeGroup } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -14,7 +14,7 @@ import {
   retentionOf,
   retentionWarningFraction,
   stallThresholdMs,
-  type Evidence,
+  type HealthCheckInput,
   type GroupPosition,
 } from './evidence.ts';
 import {
@@ -26,7 +26,7 @@ import {
   formatPartitionLines,
   setTopicSettings,
   topicsOf,
-  type LocatedPartition,
+  type PartitionWithTopic,
 } from './finding.ts';
 
 const offsetsRetentionMinutesDefault = 7 * 24 * 60;
@@ -36,11 +36,11 @@ const offsetsRetentionMinutesDefault = 7 * 24 * 60;
  */
 const longRetentionMinutes = 365 * 24 * 60;
 
-type GroupPartition = LocatedPartition & { readonly group: ShapeGroup };
+type GroupPartition = PartitionWithTopic & { readonly group: ClusterShapeGroup };
 /** A group's position in a partition. `before` is its position in the earlier sample. */
 type TrackedPosition = GroupPosition & { readonly before: GroupPosition | undefined };
 
-export function checkGroups(evidence: Evidence): Finding[] {
+export function checkGroups(evidence: HealthCheckInput): Finding[] {
   const keyOf = ({ name, group }: GroupPosition): string => `${name} ${group.groupId}`;
   const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
@@ -81,7 +81,7 @@ const sum = (own: readonly GroupPosition[], of: (position: GroupPosition) => num
 const lagText = (own: readonly GroupPosition[]): string =>
   `lag ${formatCount(sum(own, ({ highWatermark, next }) => highWatermark - next))}`;
 
-function checkRetention(evidence: Evidence, positions: readonly TrackedPosition[]): Finding[] {
+function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedPosition[]): Finding[] {
   const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
   const lost = deleting.filter(({ committed, logStartOffset }) => committed < logStartOffset);
   const intact = deleting.filter(({ committed, logStartOffset }) => committed >= logStartOffset);
@@ -185,9 +185,9 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): Finding[
 }
 
 function checkProgress(
-  evidence: Evidence,
+  evidence: HealthCheckInput,
   all: readonly TrackedPosition[],
-  committing: ReadonlySet<ShapeGroup>,
+  committing: ReadonlySet<ClusterShapeGroup>,
 ): Finding[] {
   const unmoved = all.filter((each) => hasUnreadBelow(evidence, each, each.before?.highWatermark) && !hasMoved(each));
   const stopped = unmoved.filter(
@@ -232,9 +232,9 @@ function checkProgress(
   ];
 }
 
-function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
+function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
-  const unassignedIn = (group: ShapeGroup | undefined): GroupPartition[] => {
+  const unassignedIn = (group: ClusterShapeGroup | undefined): GroupPartition[] => {
     if (group?.state !== 'Stable') return [];
     return group.subscribedTopics.flatMap((name) => {
       const topic = topics.get(name);
@@ -264,9 +264,9 @@ function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
  * offset was committed.
  */
 function checkExpiry(
-  evidence: Evidence,
+  evidence: HealthCheckInput,
   all: readonly TrackedPosition[],
-  committing: ReadonlySet<ShapeGroup>,
+  committing: ReadonlySet<ClusterShapeGroup>,
 ): Finding[] {
   const { shape, maxTimestamps } = evidence;
   const minutes = maxBrokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;

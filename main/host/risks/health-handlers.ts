@@ -2,7 +2,7 @@
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HealthOutputs } from '../../contract/endpoints/health.ts';
-import type { CheckReport } from '../../contract/findings.ts';
+import type { HealthCheckReport } from '../../contract/findings.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -20,7 +20,7 @@ export class HealthHandlers {
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
   /** The result of the latest check. The HTML export reuses it, so that it matches the findings on screen. */
-  #latestReport: CheckReport | null = null;
+  #latestReport: HealthCheckReport | null = null;
 
   /** `connect` creates a new client for each health request, so that the large responses do not delay other screens. */
   constructor(clock: Clock, connect: () => ClusterClient) {
@@ -45,7 +45,7 @@ export class HealthHandlers {
     return this.#withClient(async (client) => (await readCluster(client, this.#clock)).shape);
   }
 
-  #check(observeMs: number | undefined): Promise<CheckReport> {
+  #check(observeMs: number | undefined): Promise<HealthCheckReport> {
     return this.#withClient(async (client) => {
       const pause = (ms: number) => this.#pause(ms);
       this.#latestReport = buildCheckReport(await readEvidence(client, { clock: this.#clock, observeMs, pause }));

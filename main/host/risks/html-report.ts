@@ -1,10 +1,10 @@
 // Renders a health check, or one predicted outage, as a self-contained HTML file without scripts. Long lists are
 // collapsed, not truncated.
 
-import { checkNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
+import { healthCheckNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
 import { escapeMarkup as text } from '../../rehearsal/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../rehearsal/report-page.ts';
-import { countFindings, describePrediction } from '../../rehearsal/timeline/check-words.ts';
+import { formatFindingCounts, describePrediction } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
 import {
@@ -38,11 +38,11 @@ export function renderCheckReportHtml(cluster: string, summary: CheckSummary): s
   );
   const body = [
     factsHtml(summary),
-    `<p>Result: ${countFindings(findings)}. ${formatPassedChecks(summary)}.</p>`,
+    `<p>Result: ${formatFindingCounts(findings)}. ${formatPassedChecks(summary)}.</p>`,
     section('Findings', findings.map(findingHtml)),
     section('Not checked', notChecked.map(notCheckedHtml)),
     section('Brokers and racks', [`<table><tr>${cells('th', outageTableHeadings)}</tr>\n${rows.join('\n')}</table>`]),
-    section('Passed', passed.length === 0 ? [] : [listHtml(passed.map((id) => checkNames[id]))]),
+    section('Passed', passed.length === 0 ? [] : [listHtml(passed.map((id) => healthCheckNames[id]))]),
   ];
   return renderReportPage({ title: `Health of ${cluster}`, kind: 'check report', style, body: body.join('\n') });
 }

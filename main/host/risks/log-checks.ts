@@ -8,7 +8,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { schemasTopic, offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsal/timeline/format.ts';
-import { producersPerPartitionMax, retentionOf, type Evidence } from './evidence.ts';
+import { producersPerPartitionMax, retentionOf, type HealthCheckInput } from './evidence.ts';
 import {
   findAffectedResources,
   counted,
@@ -18,7 +18,7 @@ import {
   formatPartitionLines,
   setTopicSettings,
   topicsOf,
-  type LocatedPartition,
+  type PartitionWithTopic,
 } from './finding.ts';
 
 const offsetsPartitionBytesMax = 1e9;
@@ -30,9 +30,9 @@ const aheadMsMax = 3_600_000;
  */
 const secondsTimestampMax = 1e11;
 
-type Named = LocatedPartition & { readonly name: string };
+type Named = PartitionWithTopic & { readonly name: string };
 
-export function checkLogs(evidence: Evidence): Finding[] {
+export function checkLogs(evidence: HealthCheckInput): Finding[] {
   const all = evidence.shape.topics.flatMap((topic) =>
     topic.partitions.map((partition) => ({ topic, partition, name: partitionName(topic.name, partition.partition) })),
   );
@@ -44,7 +44,7 @@ export function checkLogs(evidence: Evidence): Finding[] {
   ];
 }
 
-function checkTransactions({ shape, hangingTransactions }: Evidence, all: readonly Named[]): Finding[] {
+function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all: readonly Named[]): Finding[] {
   const nameOf = ({ topic, partition }: HangingTransaction): string => partitionName(topic, partition);
   const fields = (own: readonly HangingTransaction[]) => {
     const names = new Set(own.map(nameOf));
@@ -151,7 +151,7 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
   ];
 }
 
-function checkProducerIds({ producerCounts }: Evidence, all: readonly Named[]): Finding[] {
+function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Named[]): Finding[] {
   const crowded = all.flatMap((each) => {
     const { first = 0, now = null } = producerCounts.get(each.name) ?? {};
     const count = now ?? first;
@@ -177,7 +177,7 @@ function checkProducerIds({ producerCounts }: Evidence, all: readonly Named[]): 
   });
 }
 
-function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named[]): Finding[] {
+function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readonly Named[]): Finding[] {
   const timed = all.flatMap((each) => {
     const [retention, timestamp] = [retentionOf(each.topic), maxTimestamps.get(each.name)];
     return retention?.deletes === true && retention.retentionMs >= 0 && timestamp !== undefined
@@ -189,9 +189,9 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
   const inSeconds = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,
-    own: readonly LocatedPartition[],
+    own: readonly PartitionWithTopic[],
     setting: string,
-    limitMs: (each: LocatedPartition['topic']) => number,
+    limitMs: (each: PartitionWithTopic['topic']) => number,
   ) =>
     buildFix(
       `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,

@@ -5,7 +5,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { AccessAdmin } from '../../cluster/admin/access-admin.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { AclView } from '../../contract/endpoints/access.ts';
-import type { CheckReport } from '../../contract/findings.ts';
+import type { HealthCheckReport } from '../../contract/findings.ts';
 import { RpcClient } from '../../wire/net/rpc-client.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
@@ -75,7 +75,7 @@ async function startCluster(properties: Record<string, string> = {}) {
   };
 }
 
-const ids = ({ findings }: CheckReport) => findings.map(({ id }) => id);
+const ids = ({ findings }: HealthCheckReport) => findings.map(({ id }) => id);
 
 test('a healthy cluster passes, and the check sends only read-only requests and creates no topic', async () => {
   const { cluster, create, check } = await startCluster({ 'max.request.partition.size.limit': '2' });

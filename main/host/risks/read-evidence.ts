@@ -10,12 +10,12 @@ import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
 import { OldestUnreadRecordCache } from '../../cluster/lag/unread-records.ts';
 import { readOffsets } from '../../cluster/shape/read-offsets.ts';
 import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
-import { describeErrorCode, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
+import { describeErrorCode, MissingClusterDataCollector } from '../../cluster/shape/shape-gaps.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import {
   maxBrokerSetting,
   listPositions,
@@ -24,8 +24,8 @@ import {
   retentionOf,
   retentionWarningFraction,
   stallThresholdMs,
-  type Evidence,
-  type EvidencePart,
+  type HealthCheckInput,
+  type HealthCheckInputPart,
   type GroupPosition,
 } from './evidence.ts';
 
@@ -58,13 +58,17 @@ export type EvidenceOptions = {
   pause(ms: number): Promise<void>;
 };
 
-type Reading = { readonly client: ClusterClient; readonly shape: ClusterShape; readonly gaps: ShapeGaps<EvidencePart> };
+type Reading = {
+  readonly client: ClusterClient;
+  readonly shape: ClusterShape;
+  readonly gaps: MissingClusterDataCollector<HealthCheckInputPart>;
+};
 
 /** Throws ClusterError if no broker responds. */
-export async function readEvidence(client: ClusterClient, options: EvidenceOptions): Promise<Evidence> {
+export async function readEvidence(client: ClusterClient, options: EvidenceOptions): Promise<HealthCheckInput> {
   const { clock } = options;
   const first = await readCluster(client, clock);
-  const gaps = new ShapeGaps<EvidencePart>();
+  const gaps = new MissingClusterDataCollector<HealthCheckInputPart>();
   const reading = { client, shape: first.shape, gaps };
   const nowMs = first.shape.readWallMs;
   const lagging = listPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
@@ -132,7 +136,10 @@ function nonEmptyPartitions({ topics }: ClusterShape, withInternal = false) {
 }
 
 async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<ReadonlyMap<string, number>> {
-  const queries = nonEmptyPartitions(shape).map((each) => ({ ...each, timestamp: offsetSpec.maxTimestamp }));
+  const queries = nonEmptyPartitions(shape).map((each) => ({
+    ...each,
+    timestamp: listOffsetsSpecialTimestamps.maxTimestamp,
+  }));
   const found = await readOffsets(client, queries, { gaps, part: 'timestamps' });
   return new Map([...found].flatMap(([name, { timestamp }]) => (timestamp < 0 ? [] : [[name, timestamp]])));
 }
@@ -164,7 +171,7 @@ async function readOffsetsByAge(
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
   lagging: readonly GroupPosition[],
-): Promise<Evidence['nextRecords']> {
+): Promise<HealthCheckInput['nextRecords']> {
   const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
   const views = [...new Map(small.map((position) => [positionKey(position), position]))]
     .slice(0, recordLookupsMax)
@@ -193,7 +200,7 @@ async function readNextRecords(
  */
 async function readHangingTransactions({ client, shape, gaps }: Reading): Promise<readonly HangingTransaction[]> {
   const partitions = nonEmptyPartitions(shape, true);
-  const queries = partitions.map((each) => ({ ...each, timestamp: offsetSpec.latest }));
+  const queries = partitions.map((each) => ({ ...each, timestamp: listOffsetsSpecialTimestamps.latest }));
   const stable = await readOffsets(client, queries, { gaps, part: 'transactions', isolationLevel: readCommitted });
   const blocked = partitions
     .map((each) => ({ ...each, unstable: each.highWatermark - (stable.get(nameOf(each))?.offset ?? Infinity) }))
@@ -213,7 +220,10 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
  * Chooses the partitions in which to count producer ids. It takes the most recently written topics, and from each the
  * partition with the most records written. Partitions with too few records to reach the producer id limit are skipped.
  */
-function chooseProducerSample({ shape, gaps }: Reading, maxTimestamps: Evidence['maxTimestamps']): TopicPartition[] {
+function chooseProducerSample(
+  { shape, gaps }: Reading,
+  maxTimestamps: HealthCheckInput['maxTimestamps'],
+): TopicPartition[] {
   const candidates = shape.topics
     .filter(({ isInternal }) => !isInternal)
     .flatMap(({ name: topic, partitions }) => {
@@ -248,7 +258,7 @@ async function countProducers(
 
 function noteProblems(
   gaps: Reading['gaps'],
-  part: EvidencePart,
+  part: HealthCheckInputPart,
   partitions: readonly TopicPartition[],
   problems: ReadonlyMap<string, string>,
 ): void {

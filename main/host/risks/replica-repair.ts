@@ -2,8 +2,13 @@
 // loss of any one broker or rack, with every acknowledged record on two replicas. All replication findings share one
 // plan per topic, so that their fixes do not conflict.
 
-import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import type { Fix, ReplicaMove } from '../../contract/findings.ts';
+import type {
+  ClusterShape,
+  ClusterShapeBroker,
+  ClusterShapePartition,
+  ClusterShapeTopic,
+} from '../../contract/cluster-shape.ts';
+import type { HealthFindingFix, ReplicaMove } from '../../contract/findings.ts';
 import { BrokerReplicaCounts } from '../../core/replica-spread.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
 import { counted, distinct, buildFix, setTopicSettings, type ConfigOrMoveAction } from './finding.ts';
@@ -11,12 +16,12 @@ import { counted, distinct, buildFix, setTopicSettings, type ConfigOrMoveAction 
 type TopicRepair = { readonly moves: readonly ReplicaMove[]; readonly settings: Record<string, string> };
 
 /** Returns the replicas without those that a reassignment is still adding. */
-export function replicasExcludingAdding({ replicas, move }: ShapePartition): readonly number[] {
+export function replicasExcludingAdding({ replicas, move }: ClusterShapePartition): readonly number[] {
   return move === null ? replicas : replicas.filter((id) => !move.adding.includes(id));
 }
 
-export class RepairPlanner {
-  readonly #brokers: ReadonlyMap<number, ShapeBroker>;
+export class ReplicationFixPlanner {
+  readonly #brokers: ReadonlyMap<number, ClusterShapeBroker>;
   /** Racks are taken into account only if every broker has one and there are at least two. */
   readonly #usesRacks: boolean;
   readonly #loads: BrokerReplicaCounts;
@@ -35,7 +40,7 @@ export class RepairPlanner {
    * Builds the fix for the given topics. Its text is `advice`, followed by a description of the planned reassignments
    * and config changes.
    */
-  fix(advice: string, topics: readonly ShapeTopic[]): Fix {
+  fix(advice: string, topics: readonly ClusterShapeTopic[]): HealthFindingFix {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
@@ -72,13 +77,13 @@ export class RepairPlanner {
     return buildFix(sentences.join(' '), actions);
   }
 
-  #repair(topic: ShapeTopic): TopicRepair {
+  #repair(topic: ClusterShapeTopic): TopicRepair {
     const repair = this.#repairs.get(topic.name) ?? this.#plan(topic);
     this.#repairs.set(topic.name, repair);
     return repair;
   }
 
-  #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ShapeTopic): TopicRepair {
+  #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ClusterShapeTopic): TopicRepair {
     const factor = partitions.reduce((least, each) => Math.min(least, replicasExcludingAdding(each).length), Infinity);
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {

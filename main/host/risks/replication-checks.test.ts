@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { ClusterShape, ShapeTopic } from '../../contract/cluster-shape.ts';
-import type { FixAction } from '../../contract/findings.ts';
+import type { ClusterShape, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
+import type { HealthFindingFixAction } from '../../contract/findings.ts';
 import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
 
 const minimum = (value: number) => ({ 'min.insync.replicas': String(value) });
-const withTopics = (...topics: ShapeTopic[]): ClusterShape => clusterShape({ topics });
+const withTopics = (...topics: ClusterShapeTopic[]): ClusterShape => clusterShape({ topics });
 const voters = (...ids: number[]) => ({ leaderId: 1, voters: ids.map((id) => ({ id, isCaughtUp: true })) });
 const inRacks = (racks: string) => [...racks].map((rack, index) => brokerShape(index + 1, rack));
 
-function apply(shape: ClusterShape, actions: readonly FixAction[]): ClusterShape {
+function apply(shape: ClusterShape, actions: readonly HealthFindingFixAction[]): ClusterShape {
   const moves = actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));
   const topics = shape.topics.map(({ name, partitions, explicitSettings }) => {
     const changes = actions.flatMap((each) => (each.kind === 'set-topic-settings' && each.topic === name ? each : []));

@@ -2,7 +2,7 @@
 // factor. For example, a topic with one replica and `min.insync.replicas=2` accepts writes with acks=all.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
-import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { formatList, plural } from '../../rehearsal/timeline/format.ts';
@@ -13,24 +13,24 @@ import {
   finding,
   formatPartitionLines,
   topicsOf,
-  type LocatedPartition,
+  type PartitionWithTopic,
 } from './finding.ts';
-import { RepairPlanner, replicasExcludingAdding } from './replica-repair.ts';
+import { ReplicationFixPlanner, replicasExcludingAdding } from './replica-repair.ts';
 
-type PartitionWithReplicas = LocatedPartition & {
+type PartitionWithReplicas = PartitionWithTopic & {
   /** The partition's replicas, excluding those that a reassignment is still adding. */
   readonly replicas: readonly number[];
   /** The effective min.insync.replicas (capped at the replica count), or null if the topic's configs are unknown. */
   readonly minimum: number | null;
 };
-type Context = { readonly shape: ClusterShape; readonly planner: RepairPlanner };
+type Context = { readonly shape: ClusterShape; readonly planner: ReplicationFixPlanner };
 
 const isSingle = ({ replicas }: PartitionWithReplicas): boolean => replicas.length === 1;
 const hasNoSpare = ({ replicas, minimum }: PartitionWithReplicas): boolean =>
   replicas.length > 1 && minimum === replicas.length;
 
 export function checkReplication(shape: ClusterShape): Finding[] {
-  const context = { shape, planner: new RepairPlanner(shape) };
+  const context = { shape, planner: new ReplicationFixPlanner(shape) };
   const all = shape.topics.flatMap((topic) =>
     topic.partitions.map((partition): PartitionWithReplicas => {
       const replicas = replicasExcludingAdding(partition);
@@ -287,7 +287,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   ];
 }
 
-function singleRack(rack: string, brokers: readonly ShapeBroker[]): Finding[] {
+function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): Finding[] {
   const ids = brokers.map(({ id }) => id);
   return finding('rack-loss:single-rack', {
     level: 'warning',

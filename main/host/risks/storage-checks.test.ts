@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { brokerShape, clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { ConfigValues, ShapeLogDir } from '../../contract/cluster-shape.ts';
+import type { ConfigValues, ClusterShapeLogDir } from '../../contract/cluster-shape.ts';
 import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
 
 const withTopic = (name: string, settings: ConfigValues = {}) =>
@@ -10,7 +10,7 @@ const withTopic = (name: string, settings: ConfigValues = {}) =>
 
 describe('disks', () => {
   const dir = { path: '/data', error: null, totalBytes: 100e9, usableBytes: 90e9, replicaBytes: 0 };
-  const withDir = (overrides: Partial<ShapeLogDir>) => {
+  const withDir = (overrides: Partial<ClusterShapeLogDir>) => {
     const first = brokerShape(1, 'a', { logDirs: [{ ...dir, ...overrides }] });
     return clusterShape({ brokers: [first, brokerShape(2, 'b'), brokerShape(3, 'c')] });
   };

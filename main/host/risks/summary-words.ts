@@ -1,6 +1,6 @@
 // The text and tables shared by the terminal output and the HTML report of a health check.
 
-import { checkNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
+import { healthCheckNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
 import { describeOutageRowNotes, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
@@ -13,11 +13,11 @@ export function formatClusterCounts({ counts }: Pick<CheckSummary, 'counts'>): s
 
 export function formatPassedChecks({ passed, notChecked }: CheckSummary): string {
   const missing = notChecked.length === 0 ? '' : ', and some data could not be read';
-  return `${passed.length} of ${Object.keys(checkNames).length} checks passed${missing}`;
+  return `${passed.length} of ${Object.keys(healthCheckNames).length} checks passed${missing}`;
 }
 
 export function incompleteChecksText({ checks }: UncheckedData): string {
-  return `Incomplete: ${checks.map((id) => checkNames[id]).join('; ')}.`;
+  return `Incomplete: ${checks.map((id) => healthCheckNames[id]).join('; ')}.`;
 }
 
 export const outageTableHeadings = ['Without', 'Restart', 'Offline', 'Writes refused', 'Groups stopped', 'Notes'];

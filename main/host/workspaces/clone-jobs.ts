@@ -10,8 +10,8 @@ import type { AppHandlers, EngineApi } from '../../contract/host.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { BuildOptions, RecordsRequest } from '../clone/build-clone.ts';
-import { canResume } from '../clone/unfinished-clone.ts';
+import type { CloneBuildOptions, CloneRecordOptions } from '../clone/build-clone.ts';
+import { canResumeClone } from '../clone/unfinished-clone.ts';
 import { findFreePortRange } from './port-ranges.ts';
 import { listWorkspacePorts, type WorkspaceStore } from './workspace-store.ts';
 
@@ -24,7 +24,7 @@ export type CloneJobsOptions = {
   readonly onChange: () => void;
 };
 
-type Build = Pick<BuildOptions, 'source' | 'prepared' | 'records'>;
+type Build = Pick<CloneBuildOptions, 'source' | 'prepared' | 'records'>;
 
 type Job = {
   view: CloneJobView;
@@ -66,7 +66,7 @@ export class CloneJobs {
       },
       'clone.resume': ({ id }) => {
         const job = this.#jobs.get(id);
-        if (job?.view.state !== 'stopped' || job.build === null || !canResume(this.#directoryOf(id))) {
+        if (job?.view.state !== 'stopped' || job.build === null || !canResumeClone(this.#directoryOf(id))) {
           throw new ClusterError('CANNOT_RESUME', `${id} is not a clone that can be resumed`);
         }
         this.#run(id, job.build, true);
@@ -99,7 +99,7 @@ export class CloneJobs {
     await Promise.all([...this.#jobs.values()].map(({ ended }) => ended));
   }
 
-  async #readerOf(id: string): Promise<BuildOptions['source']> {
+  async #readerOf(id: string): Promise<CloneBuildOptions['source']> {
     const { createInProcessRequester } = await loadReader();
     return createInProcessRequester(() => this.#options.clusterOf(id).handlers, 'read');
   }
@@ -142,7 +142,7 @@ export class CloneJobs {
     this.#options.onChange();
   }
 
-  async #build(id: string, job: Job, build: Build & Pick<BuildOptions, 'resumes'>): Promise<CloneJobView> {
+  async #build(id: string, job: Job, build: Build & Pick<CloneBuildOptions, 'resumes'>): Promise<CloneJobView> {
     const { runtime, store, brokerScript } = this.#options;
     const directory = this.#directoryOf(id);
     const portsOfOthers = () =>
@@ -160,7 +160,7 @@ export class CloneJobs {
       });
       return { state: 'complete', report };
     } catch (error) {
-      const isResumable = canResume(directory);
+      const isResumable = canResumeClone(directory);
       if (!isResumable && (directory.isUnfinishedClone || !build.resumes)) directory.remove();
       const advice = error instanceof ClusterError && error.advice !== null ? ` (${error.advice})` : '';
       const outcome = isResumable ? 'The clone is incomplete' : 'No clone was created';
@@ -169,7 +169,7 @@ export class CloneJobs {
   }
 }
 
-function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): RecordsRequest {
+function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): CloneRecordOptions {
   const { count, sinceMs, expression, bytesPerSecond, masking } = records;
   return { slice: { count, sinceMs, expression }, masking, isSecretTemporary: false, bytesPerSecond };
 }

@@ -1,6 +1,6 @@
 // Saves, tests and exports the Kafka Connect settings of workspaces.
 
-import type { ConnectAccess, ConnectWorkerTestResult } from '../../contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets, ConnectWorkerTestResult } from '../../contract/connect-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -55,13 +55,13 @@ export class ConnectSettingsStore {
    * Returns a workspace's Kafka Connect settings, for exporting or duplicating the workspace. Throws ClusterError if
    * their file is damaged.
    */
-  export(id: string, withSecrets: boolean): ConnectAccess | undefined {
+  export(id: string, withSecrets: boolean): ConnectSettingsWithSecrets | undefined {
     const saved = readConnectAccess(this.#runtime.disk, this.#store.get(id).path);
     if (saved === null) return undefined;
     return withSecrets ? saved : { settings: saved.settings, secrets: noSecrets };
   }
 
-  write(id: string, access: ConnectAccess | null): void {
+  write(id: string, access: ConnectSettingsWithSecrets | null): void {
     writeConnectAccess(this.#runtime.disk, this.#store.get(id).path, access);
   }
 
@@ -69,7 +69,7 @@ export class ConnectSettingsStore {
    * Reads the Kafka Connect settings, or returns null if there are none. A damaged file is read as blank settings, so
    * that the user can still save new ones. The Connectors screen reports the damage.
    */
-  #read(path: string): ConnectAccess | null {
+  #read(path: string): ConnectSettingsWithSecrets | null {
     try {
       return readConnectAccess(this.#runtime.disk, path);
     } catch (error) {

@@ -47,7 +47,7 @@ type Changed<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
 
 export type SavedConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
 /** Saved registry settings with their secrets, which may come from another connection that shares the registry. */
-export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
+export type SavedRegistrySettings = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
  * Returns the secrets that an edited connection may use. Newly entered secrets take precedence over saved ones. A saved
@@ -58,7 +58,7 @@ export type SavedRegistry = { readonly settings: RegistrySettings; readonly secr
 export function resolveConnectionSecrets(
   now: ExternalSettings,
   given: Changed<ConnectionSecrets>,
-  { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistry | null },
+  { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistrySettings | null },
   hasAgreedToDisableTls: boolean,
 ): ConnectionSecrets {
   const registryValues = registrySecrets(now, given, registry);
@@ -88,7 +88,7 @@ export function resolveConnectionSecrets(
 function registrySecrets(
   { registry }: ExternalSettings,
   given: Changed<ConnectionSecrets>,
-  kept: SavedRegistry | null,
+  kept: SavedRegistrySettings | null,
 ): Partial<ConnectionSecrets> {
   const isSame = registry && kept && canReuseRegistrySecrets(kept.settings, registry);
   const use = (name: 'registryPassword' | 'registryKey', what: string, isUsed: boolean): string | null => {

@@ -4,7 +4,7 @@
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { pickRegistrySecrets, type SavedRegistry } from './connection-secrets.ts';
+import { pickRegistrySecrets, type SavedRegistrySettings } from './connection-secrets.ts';
 import type { WorkspaceFile } from './workspace-file.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
@@ -25,7 +25,7 @@ export class SharedRegistries {
    * A connection that is joining a shared registry gets the settings and secrets from a connection that already uses
    * that registry. Throws ClusterError if the two connections have different settings for it.
    */
-  savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
+  savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
     if (registry?.name === undefined || own?.settings.name === registry.name) return own;
     const [other] = this.#connectionsSharing(registry.name, id);
@@ -79,7 +79,7 @@ export class SharedRegistries {
       );
   }
 
-  #savedRegistryOf(id: string): SavedRegistry | null {
+  #savedRegistryOf(id: string): SavedRegistrySettings | null {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry === undefined) return null;
     return { settings: settings.registry, secrets: this.#store.secretsOf(id) };

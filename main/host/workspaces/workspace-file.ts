@@ -2,7 +2,7 @@
 // no topic data. An export includes secrets only on request, so that it can be shared. Pure.
 
 import * as v from 'valibot';
-import type { ConnectAccess } from '../../contract/connect-views.ts';
+import type { ConnectSettingsWithSecrets } from '../../contract/connect-views.ts';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import { connectAccessSchema, secretsSchema, workspaceSettingsSchema } from '../../contract/endpoints/workspaces.ts';
 import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
@@ -19,7 +19,7 @@ export type WorkspaceFile = {
    * The Kafka Connect settings. They are included only in exports, because a workspace's directory stores them in a
    * separate file.
    */
-  readonly connect?: ConnectAccess | undefined;
+  readonly connect?: ConnectSettingsWithSecrets | undefined;
 };
 
 const head = v.object({ format: v.literal(format), version: v.number() });

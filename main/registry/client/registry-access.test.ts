@@ -7,7 +7,7 @@ import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { listenOnLoopback } from '../../../tests/support/loopback-http.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
 import { createRemoteSchemaHandlers } from './open-registry.ts';
-import type { RegistryAccess } from './registry-endpoint.ts';
+import type { RegistryConnectionOptions } from './registry-endpoint.ts';
 import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
@@ -32,14 +32,14 @@ async function serve(
   return `http://${await listenOnLoopback(server)}`;
 }
 
-async function stepsOf(access: RegistryAccess): Promise<readonly ConnectionStep[]> {
+async function stepsOf(access: RegistryConnectionOptions): Promise<readonly ConnectionStep[]> {
   const steps: ConnectionStep[] = [];
   await testRegistryConnection(access, (step) => steps.push(step));
   return steps;
 }
 
 /** Summarizes the failed steps of a connection test. */
-async function describeFailedSteps(access: RegistryAccess): Promise<string> {
+async function describeFailedSteps(access: RegistryConnectionOptions): Promise<string> {
   const failed = (await stepsOf(access)).filter(({ outcome }) => outcome === 'failed');
   return failed.map(({ stage, message, advice }) => `${stage}: ${message}. ${advice}`).join('; ');
 }

@@ -27,7 +27,7 @@ export type RegistryEndpoint = {
   readonly tls: HttpTlsCertificates;
 };
 
-export type RegistryAccess = {
+export type RegistryConnectionOptions = {
   readonly settings: RegistrySettings;
   readonly secrets: ConnectionSecrets;
   /** The TLS settings of the cluster connection, or null if it does not use TLS. */
@@ -45,7 +45,7 @@ export type HttpServiceName = { readonly noun: string; readonly code: string };
 const schemaRegistry: HttpServiceName = { noun: 'schema registry', code: 'REGISTRY' };
 
 /** Resolves registry settings to URLs, credentials and TLS options. Throws ClusterError if the settings are invalid. */
-export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoint {
+export function resolveRegistryEndpoint(access: RegistryConnectionOptions): RegistryEndpoint {
   const { settings, secrets, clusterTls } = access;
   const urls = parseRegistryUrls(settings.url, access.service);
   const tls =
@@ -66,7 +66,7 @@ export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoin
 }
 
 function authorizationOf(
-  { settings, secrets, clock, service = schemaRegistry }: RegistryAccess,
+  { settings, secrets, clock, service = schemaRegistry }: RegistryConnectionOptions,
   tls: HttpTlsCertificates,
 ): RegistryEndpoint['authorization'] {
   const { login, user, token } = settings;

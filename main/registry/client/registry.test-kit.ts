@@ -9,7 +9,7 @@ import { RegistryError } from '../registry-error.ts';
 import { startHttpServer, type HttpServer } from '../server/http/http-server.ts';
 import { dispatchRequest } from '../server/http/routes.ts';
 import { createInMemoryRegistry } from '../server/in-memory-registry.test-kit.ts';
-import type { RegistryAccess } from './registry-endpoint.ts';
+import type { RegistryConnectionOptions } from './registry-endpoint.ts';
 
 const servers: HttpServer[] = [];
 
@@ -49,7 +49,7 @@ export function createTestRegistryAccess(
   url: string,
   settings: Partial<RegistrySettings> = {},
   secrets: Partial<ConnectionSecrets> = {},
-): RegistryAccess {
+): RegistryConnectionOptions {
   return {
     settings: { url, login: 'basic', user: 'eve', readOnly: false, ...settings },
     secrets: { password: null, privateKey: null, registryPassword: 'se:cret', ...secrets },

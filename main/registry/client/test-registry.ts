@@ -7,7 +7,7 @@ import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
 import {
   resolveRegistryEndpoint,
   redactUrlCredentials,
-  type RegistryAccess,
+  type RegistryConnectionOptions,
   type RegistryEndpoint,
 } from './registry-endpoint.ts';
 import {
@@ -23,7 +23,7 @@ type StepListener = (step: ConnectionStep) => void;
  * Tests the connection to the registry and reports each step to `onStep`. A failure is reported as a failed step
  * instead of being thrown.
  */
-export async function testRegistryConnection(access: RegistryAccess, onStep: StepListener): Promise<void> {
+export async function testRegistryConnection(access: RegistryConnectionOptions, onStep: StepListener): Promise<void> {
   const { settings, clock } = access;
   let startedMs = clock.monotonicMs();
   const report = (stage: ConnectionStage, target: string, message: string, advice: string | null = null): void => {
@@ -58,7 +58,7 @@ type Problem = FailureExplanation & { readonly stage: 'registry' | 'registry-log
 
 async function findRegistryProblem(
   endpoint: RegistryEndpoint,
-  settings: RegistryAccess['settings'],
+  settings: RegistryConnectionOptions['settings'],
 ): Promise<Problem | null> {
   const [url] = endpoint.urls;
   if (url === undefined) return null;

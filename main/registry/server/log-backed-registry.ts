@@ -3,10 +3,10 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { SchemaLog, type LoggedRecord } from './log/schema-log.ts';
+import { SchemaLog, type TimestampedRegistryRecord } from './log/schema-log.ts';
 import { RegistryError } from '../registry-error.ts';
 import { Registry } from './operations/registry.ts';
-import type { WriteDecision } from './operations/settings.ts';
+import type { PlannedRegistryWrite } from './operations/settings.ts';
 import { parseRegistryRecord, serializeRegistryRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
@@ -38,7 +38,7 @@ export class LogBackedRegistry {
    * Runs `decide` after all earlier writes, appends its records to the topic, and resolves with its result. Throws
    * RegistryError if the request is rejected or the cluster does not confirm the write in time.
    */
-  write<Result>(decide: () => WriteDecision<Result>): Promise<Result> {
+  write<Result>(decide: () => PlannedRegistryWrite<Result>): Promise<Result> {
     let hasTimedOut = false;
     const written = this.#last.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
@@ -65,7 +65,7 @@ export class LogBackedRegistry {
   }
 }
 
-function applyAll(state: RegistryState, records: readonly LoggedRecord[]): void {
+function applyAll(state: RegistryState, records: readonly TimestampedRegistryRecord[]): void {
   for (const { timestamp, ...text } of records) {
     const record = parseRegistryRecord(text);
     if (record !== null) state.apply(record, timestamp);

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { ClientProducer, type SendOutcome } from './client-producer.ts';
+import { BatchingProducer, type SendOutcome } from './client-producer.ts';
 import { findProducerPreset, type ProducerSettings } from './producer-presets.ts';
-import { addressOf, startScriptedBroker, type BatchScript } from './scripted-broker.test-kit.ts';
+import { scriptedBrokerAddress, startScriptedBroker, type BatchScript } from './scripted-broker.test-kit.ts';
 
 /** Starts a simulated world with a scripted broker on node 1 and a producer on node 2. */
 async function start(settings: Partial<ProducerSettings>, script?: BatchScript, leaderId = 1) {
@@ -15,9 +15,9 @@ async function start(settings: Partial<ProducerSettings>, script?: BatchScript, 
     leader: () => ({ leaderId, leaderEpoch: 3 }),
     ...(script === undefined ? {} : { script }),
   });
-  const producer = new ClientProducer({
+  const producer = new BatchingProducer({
     runtime: world.runtimeFor(2),
-    bootstrap: [addressOf(1)],
+    bootstrap: [scriptedBrokerAddress(1)],
     clientId: 'test',
     settings: {
       ...(findProducerPreset('durable')?.settings as ProducerSettings),
@@ -76,9 +76,9 @@ describe('topics', () => {
   const startAt = async (learnsTopicAtMs: number) => {
     const world = new SimulatedWorld({ seed: 5 });
     await startScriptedBroker(world, { node: 1, nodes: [1], learnsTopicAtMs });
-    const producer = new ClientProducer({
+    const producer = new BatchingProducer({
       runtime: world.runtimeFor(2),
-      bootstrap: [addressOf(1)],
+      bootstrap: [scriptedBrokerAddress(1)],
       clientId: 'test',
       settings: findProducerPreset('durable')?.settings as ProducerSettings,
     });

@@ -32,7 +32,7 @@ export type ProducerRecord = {
 
 export type ProducerCounters = Readonly<Sender['counters']> & { readonly sent: number };
 
-export type ClientProducerOptions = {
+export type BatchingProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly clientId: string;
@@ -40,15 +40,15 @@ export type ClientProducerOptions = {
   readonly onEvent?: (event: ProducerEvent) => void;
 };
 
-export class ClientProducer {
-  readonly #options: ClientProducerOptions;
+export class BatchingProducer {
+  readonly #options: BatchingProducerOptions;
   readonly #client: ClusterClient;
   readonly #partitioner: StickyPartitioner;
   readonly #accumulator: RecordAccumulator;
   readonly #sender: Sender;
   #sentCount = 0;
 
-  constructor(options: ClientProducerOptions) {
+  constructor(options: BatchingProducerOptions) {
     this.#options = options;
     const { runtime, bootstrap, clientId, settings, onEvent = () => undefined } = options;
     const { requestTimeoutMs } = settings;

@@ -22,7 +22,7 @@ const readLimit = 1000;
 const scanMax = 100_000;
 const valueBytes = 200;
 
-export class CopierLoad {
+export class CopierWorkload {
   readonly #options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>;
   readonly #processes: Copier[] = [];
   #number = 0;

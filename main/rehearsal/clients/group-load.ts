@@ -8,7 +8,7 @@ import { OffsetSet } from './offset-set.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 
-export type GroupLoadOptions = Omit<
+export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
   'name' | 'owns' | 'read' | 'fetched' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
 > & {
@@ -41,8 +41,8 @@ const restartMs = 500;
 /** A read outage is recorded when a partition has a backlog but is not read for at least this long. */
 const unavailableFromMs = 500;
 
-export class GroupLoad {
-  readonly #options: GroupLoadOptions;
+export class ConsumerGroupWorkload {
+  readonly #options: ConsumerGroupWorkloadOptions;
   readonly #members: GroupMember[] = [];
   readonly #partitions = new Map<number, PartitionProgress>();
   readonly #generations = new Set<number>();
@@ -71,13 +71,13 @@ export class GroupLoad {
   /** For each partition, the offset after the highest one processed. A record below it counts as a redelivery. */
   readonly #firstUnread = new Map<number, number>();
 
-  constructor(options: GroupLoadOptions) {
+  constructor(options: ConsumerGroupWorkloadOptions) {
     this.#options = options;
     this.#workPerRecordMs = options.plan.workPerRecordMs;
     this.#sampledMs = options.runtime.clock.monotonicMs();
   }
 
-  get plan(): GroupLoadOptions['plan'] {
+  get plan(): ConsumerGroupWorkloadOptions['plan'] {
     return this.#options.plan;
   }
 

@@ -6,10 +6,10 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pause } from '../../runtime/pause.ts';
 import { AssignmentState } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
-import { ConsumerMembership } from './consumer/consumer-membership.ts';
+import { Kip848Membership } from './consumer/consumer-membership.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupSession, RejoinRequired } from './consumer/group-session.ts';
-import { errorReason, type AddTimelineMark } from './consumer/member-marks.ts';
+import { errorReason, type TimelineEventCallback } from './consumer/member-marks.ts';
 import type { GroupMembership } from './consumer/membership.ts';
 import { ConsumerPollLoop } from './consumer/record-reader.ts';
 
@@ -45,7 +45,7 @@ export class GroupMember {
     this.#assignment = new AssignmentState(ofGroup);
     const ofMembership = { ...ofGroup, assignment: this.#assignment };
     this.#membership =
-      plan.protocol === 'consumer' ? new ConsumerMembership(ofMembership) : new ClassicMembership(ofMembership);
+      plan.protocol === 'consumer' ? new Kip848Membership(ofMembership) : new ClassicMembership(ofMembership);
     this.#reader = new ConsumerPollLoop({
       ...options,
       client: this.#fetcher,
@@ -116,7 +116,7 @@ export class GroupMember {
     return this.#options.runtime.clock.monotonicMs();
   }
 
-  readonly #addMark: AddTimelineMark = (kind, text) =>
+  readonly #addMark: TimelineEventCallback = (kind, text) =>
     this.#options.addMark({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
   async #stayInGroup(): Promise<void> {

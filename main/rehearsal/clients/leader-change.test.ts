@@ -7,16 +7,20 @@ import { MessageProducer } from '../../cluster/messages/message-producer.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { ClientProducer, type SendOutcome } from './client-producer.ts';
+import { BatchingProducer, type SendOutcome } from './client-producer.ts';
 import { findProducerPreset, type ProducerSettings } from './producer-presets.ts';
-import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
+import { scriptedBrokerAddress, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
 /** Starts a broker that returns NOT_LEADER_OR_FOLLOWER for the first batch only. */
 async function start(failsAfterAppend: boolean) {
   const world = new SimulatedWorld({ seed: 5 });
   const script = (number: number) => (number === 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : null);
   const { log } = await startScriptedBroker(world, { node: 1, nodes: [1], script, failsAfterAppend });
-  return { world, log, options: { runtime: world.runtimeFor(2), bootstrap: [addressOf(1)], clientId: 'test' } };
+  return {
+    world,
+    log,
+    options: { runtime: world.runtimeFor(2), bootstrap: [scriptedBrokerAddress(1)], clientId: 'test' },
+  };
 }
 
 test.each([false, true])(
@@ -25,7 +29,7 @@ test.each([false, true])(
     const { world, options } = await start(appended);
     const durable = findProducerPreset('durable')?.settings as ProducerSettings;
     const settings: ProducerSettings = { ...durable, compressionType: 'none', retries: 0, enableIdempotence: false };
-    const producer = new ClientProducer({ ...options, settings });
+    const producer = new BatchingProducer({ ...options, settings });
     await world.settle(producer.start(['orders']));
     const outcomes: SendOutcome[] = [];
     producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('a') }, (each) => outcomes.push(each));

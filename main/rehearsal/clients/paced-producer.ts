@@ -4,7 +4,7 @@
 import type { ClientTimelineEvent, ProducerSample } from '../../contract/drill-views.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
-import { ClientProducer, type ProducerEvent } from './client-producer.ts';
+import { BatchingProducer, type ProducerEvent } from './client-producer.ts';
 import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.ts';
@@ -53,7 +53,7 @@ export class PacedProducer {
   readonly plan: ProducerPlan;
   readonly sentRecords: SentRecord[] = [];
   readonly #options: PacedProducerOptions;
-  #producer: ClientProducer;
+  #producer: BatchingProducer;
   /** Producers replaced by a restart that are still delivering their last records. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
@@ -83,9 +83,9 @@ export class PacedProducer {
     this.#producer = this.#newProcess();
   }
 
-  #newProcess(): ClientProducer {
+  #newProcess(): BatchingProducer {
     const { runtime, random, bootstrap, plan } = this.#options;
-    return new ClientProducer({
+    return new BatchingProducer({
       runtime: { ...runtime, random },
       bootstrap,
       clientId: plan.name,

@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { ClientProducer, type ProducerEvent, type SendOutcome } from './client-producer.ts';
+import { BatchingProducer, type ProducerEvent, type SendOutcome } from './client-producer.ts';
 import { findProducerPreset, type PresetName, type ProducerSettings } from './producer-presets.ts';
-import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
+import { scriptedBrokerAddress, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
 /**
  * Starts two scripted brokers and a producer that writes a record every 20 ms. Node 1 is the leader until the test
@@ -17,9 +17,9 @@ async function start(preset: PresetName) {
   const first = await startScriptedBroker(world, { node: 1, nodes, leader: () => leader });
   const second = await startScriptedBroker(world, { node: 2, nodes, leader: () => leader });
   const events: (ProducerEvent & { atMs: number })[] = [];
-  const producer = new ClientProducer({
+  const producer = new BatchingProducer({
     runtime: world.runtimeFor(9),
-    bootstrap: nodes.map(addressOf),
+    bootstrap: nodes.map(scriptedBrokerAddress),
     clientId: 'test',
     settings: findProducerPreset(preset)?.settings as ProducerSettings,
     onEvent: (event) => events.push({ ...event, atMs: world.nowMs }),

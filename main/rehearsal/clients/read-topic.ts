@@ -12,7 +12,7 @@ import { forEachBatch } from '../../wire/records/record-batch.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-export type VisitRecord = (partition: number, record: RecordCursor) => void;
+export type TopicRecordVisitor = (partition: number, record: RecordCursor) => void;
 
 const fetchBytesMax = 4 * 1_048_576;
 const maxWaitMs = 500;
@@ -28,7 +28,7 @@ export async function readTopic(
   client: ClusterClient,
   clock: Clock,
   topic: string,
-  visit: VisitRecord,
+  visit: TopicRecordVisitor,
 ): Promise<readonly number[]> {
   await prepareCompression();
   await client.refresh([topic]);

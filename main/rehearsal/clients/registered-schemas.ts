@@ -6,7 +6,7 @@ import { parseRegistryRecord } from '../../registry/server/state/records.ts';
 import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
-import type { SchemaRegistrationLoad } from './schema-registration-load.ts';
+import type { SchemaRegistrationWorkload } from './schema-registration-load.ts';
 
 /**
  * Sets each client's `lost` field to the registrations that were acknowledged but are missing from the `_schemas`
@@ -15,7 +15,7 @@ import type { SchemaRegistrationLoad } from './schema-registration-load.ts';
 export async function findLostSchemas(
   client: ClusterClient,
   clock: Clock,
-  registrars: Iterable<SchemaRegistrationLoad>,
+  registrars: Iterable<SchemaRegistrationWorkload>,
 ): Promise<void> {
   const state = new RegistryState();
   await readTopic(client, clock, schemasTopic, (_, record) => {

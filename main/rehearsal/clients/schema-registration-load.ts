@@ -8,7 +8,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { SchemaRegistrationPlan } from './client-plans.ts';
 
-export type SchemaRegistrationLoadOptions = {
+export type SchemaRegistrationWorkloadOptions = {
   readonly clock: Clock;
   readonly registryUrl: string;
   readonly plan: SchemaRegistrationPlan;
@@ -32,11 +32,11 @@ const slowFromMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
 const closeMs = 30_000;
 
-export class SchemaRegistrationLoad {
+export class SchemaRegistrationWorkload {
   readonly acknowledged: SchemaRegistration[] = [];
   /** Acknowledged registrations that are missing from the schemas topic. Null until the topic has been read. */
   lost: readonly SchemaRegistration[] | null = null;
-  readonly #options: SchemaRegistrationLoadOptions;
+  readonly #options: SchemaRegistrationWorkloadOptions;
   readonly #client: RegistryClient;
   /**
    * The number from which this run's first schema is generated. It is the start time, so that no schema repeats one
@@ -47,7 +47,7 @@ export class SchemaRegistrationLoad {
   #isStopped = false;
   #done: Promise<void> = Promise.resolve();
 
-  constructor(options: SchemaRegistrationLoadOptions) {
+  constructor(options: SchemaRegistrationWorkloadOptions) {
     this.#options = options;
     const { clock, registryUrl } = options;
     this.#firstNumber = clock.wallMs();

@@ -31,7 +31,7 @@ export type ScriptedBrokerOptions = {
 
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 
-export function addressOf(node: number): { host: string; port: number } {
+export function scriptedBrokerAddress(node: number): { host: string; port: number } {
   return { host: '127.0.0.1', port: 9091 + node };
 }
 
@@ -48,7 +48,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
   const server: RpcServer = new RpcServer({
     clock,
     network,
-    ...addressOf(node),
+    ...scriptedBrokerAddress(node),
     listener: 'client',
     onProblem: (problem) => expect.unreachable(JSON.stringify(problem)),
     routes: [
@@ -64,7 +64,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
         metadataRequestedAtMs.push(world.nowMs);
         const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, ...leader() }));
         return {
-          brokers: nodes.map((nodeId) => ({ nodeId, ...addressOf(nodeId) })),
+          brokers: nodes.map((nodeId) => ({ nodeId, ...scriptedBrokerAddress(nodeId) })),
           controllerId: node,
           topics:
             world.nowMs < (options.learnsTopicAtMs ?? 0)

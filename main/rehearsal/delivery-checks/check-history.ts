@@ -6,7 +6,7 @@
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { groupBy } from '../../core/group-by.ts';
 import {
-  nameOf,
+  recordNameKey,
   partitionKey,
   type HistoryEventOfType,
   type FinalLog,
@@ -69,7 +69,7 @@ class HistoryCheck {
     for (const event of events) {
       if (event.type !== 'sent') continue;
       this.#counts.sent++;
-      sent.add(`${nameOf(event)}@${partitionKey(event)}`);
+      sent.add(`${recordNameKey(event)}@${partitionKey(event)}`);
     }
     for (const log of logs) this.#checkLog(log, sent);
     this.#checkSendOutcomes();
@@ -98,7 +98,7 @@ class HistoryCheck {
     const newest = new Map<string, number>();
     let epoch = -1;
     for (const record of log.records) {
-      const name = nameOf(record);
+      const name = recordNameKey(record);
       const isIdempotent = this.#producers.get(record.producer)?.isIdempotent === true;
       if (!sent.has(`${name}@${partitionKey(log)}`)) {
         this.#violation('invented', log, `offset ${record.offset} holds ${name}, which no producer sent`);
@@ -139,17 +139,17 @@ class HistoryCheck {
     );
     for (const [key, events] of groupBy(sendOutcomes, partitionKey)) {
       const log = this.#logs.get(key) ?? null;
-      const byName = groupBy(log?.records ?? [], nameOf);
+      const byName = groupBy(log?.records ?? [], recordNameKey);
       const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
       for (const event of events) {
         if (event.type === 'acknowledged') acknowledged.push(event);
         if (event.type === 'acknowledged') this.#counts.acknowledged++;
         else this.#counts.failed++;
         if (log === null) continue;
-        const copies = byName.get(nameOf(event)) ?? [];
+        const copies = byName.get(recordNameKey(event)) ?? [];
         if (event.type === 'acknowledged') this.#checkAcknowledged(event, log, copies);
         else if (event.isRefused && copies[0] !== undefined) {
-          const what = `${nameOf(event)} was refused (${event.error}) and is at offset ${copies[0].offset}`;
+          const what = `${recordNameKey(event)} was refused (${event.error}) and is at offset ${copies[0].offset}`;
           this.#violation('refused-but-written', log, what);
         }
       }
@@ -171,7 +171,7 @@ class HistoryCheck {
       this.#violation(
         'moved',
         log,
-        `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
+        `${recordNameKey(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
       );
       return;
     }
@@ -182,7 +182,7 @@ class HistoryCheck {
     if (acks !== 'all') return;
     if (this.#countIfExcused(event)) return;
     const where = event.offset === null ? '' : ` at offset ${event.offset}`;
-    const what = `${nameOf(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
+    const what = `${recordNameKey(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
     this.#violation('lost', log, what);
   }
 
@@ -225,7 +225,8 @@ class HistoryCheck {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
       // Skip records whose leader epoch or acknowledging broker is unknown.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
-      if (nameOf(record) !== nameOf(event) || this.#producers.get(event.producer)?.isIdempotent === true) continue;
+      if (recordNameKey(record) !== recordNameKey(event) || this.#producers.get(event.producer)?.isIdempotent === true)
+        continue;
       const known = leaders.get(record.leaderEpoch);
       if (known === undefined) leaders.set(record.leaderEpoch, event.leader);
       else if (known !== event.leader) {
@@ -243,7 +244,7 @@ class HistoryCheck {
     for (const [key, events] of groupBy(reads, partitionKey)) {
       const seen = new Map<number, Seen>();
       const log = this.#logs.get(key);
-      const final = new Map((log?.records ?? []).map((record) => [record.offset, nameOf(record)]));
+      const final = new Map((log?.records ?? []).map((record) => [record.offset, recordNameKey(record)]));
       const highWatermarks = new Map<string, number>();
       const lastStableOffsets = new Map<string, number>();
       for (const event of events) {
@@ -274,7 +275,7 @@ class HistoryCheck {
     let previous = -1;
     for (const record of event.records) {
       this.#counts.read++;
-      const name = nameOf(record);
+      const name = recordNameKey(record);
       if (record.offset <= previous) {
         this.#violation('read-out-of-order', event, `${event.reader} read offset ${record.offset} after ${previous}`);
       }

@@ -9,11 +9,11 @@ import {
   type HistoryEventOfType,
   type FinalLog,
   type ClientHistory,
-  type ReportViolation,
+  type HistoryViolationCallback,
 } from './history.ts';
 import { isLossPermitted } from './loss-excuse.ts';
 
-export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: ReportViolation): void {
+export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: HistoryViolationCallback): void {
   checkLogStarts(history, report);
   for (const log of history.logs) if (log.isCompacted) checkKeys(log, history, report);
   checkOwners(history, report);
@@ -23,7 +23,7 @@ export function checkDeletionCompactionAndOwnership(history: ClientHistory, repo
 /**
  * Checks that no fetch reports a log start offset below a DeleteRecords that was acknowledged before the fetch started.
  */
-function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
+function checkLogStarts(history: ClientHistory, report: HistoryViolationCallback): void {
   const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
@@ -63,7 +63,7 @@ function tookPartInDeletion(
 }
 
 /** Checks that the log holds each key's latest acks=all record, or a newer one, unless Kafka permits its loss. */
-function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolation): void {
+function checkKeys(log: FinalLog, history: ClientHistory, report: HistoryViolationCallback): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {
     if (key !== undefined) newest.set(key, Math.max(offset, newest.get(key) ?? -1));
@@ -85,7 +85,7 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolatio
   }
 }
 
-function checkOwners(history: ClientHistory, report: ReportViolation): void {
+function checkOwners(history: ClientHistory, report: HistoryViolationCallback): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
@@ -119,7 +119,7 @@ function mayBeRecreated({ group, atMs }: HistoryEventOfType<'owned'>, { events }
  * Checks that no member still holds a partition after it was assigned to another member. Only events from the same
  * coordinator are compared, because a former coordinator may still accept the previous owner's heartbeats.
  */
-function checkHolders(history: ClientHistory, report: ReportViolation): void {
+function checkHolders(history: ClientHistory, report: HistoryViolationCallback): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;

@@ -5,22 +5,22 @@
 
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import {
-  nameOf,
+  recordNameKey,
   partitionKey,
   type FinalLog,
   type ClientHistory,
-  type ReportViolation,
+  type HistoryViolationCallback,
   type TransactionEvent,
   type TransactionRecord,
 } from './history.ts';
 import { isLossPermitted, mayHaveLostRecords } from './loss-excuse.ts';
 
-export function checkTransactions(history: ClientHistory, report: ReportViolation): void {
+export function checkTransactions(history: ClientHistory, report: HistoryViolationCallback): void {
   checkEpochs(history, report);
   const transactions = history.events.filter((event) => event.type === 'transaction');
   if (transactions.length === 0) return;
   const visible = new Set<string>();
-  for (const log of history.logs) for (const record of log.committed ?? []) visible.add(nameOf(record));
+  for (const log of history.logs) for (const record of log.committed ?? []) visible.add(recordNameKey(record));
   const logs = new Map(
     history.logs.filter((log) => log.committed !== undefined).map((log) => [partitionKey(log), log]),
   );
@@ -36,18 +36,18 @@ type Facts = {
   readonly history: ClientHistory;
   readonly logs: ReadonlyMap<string, FinalLog>;
   readonly visible: ReadonlySet<string>;
-  readonly report: ReportViolation;
+  readonly report: HistoryViolationCallback;
 };
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
   // Ignore partitions that have no final log.
   const records = event.records.filter((record) => logs.has(partitionKey(record)));
-  const shown = records.filter((record) => visible.has(nameOf(record)));
-  const missing = records.filter((record) => !visible.has(nameOf(record)));
+  const shown = records.filter((record) => visible.has(recordNameKey(record)));
+  const missing = records.filter((record) => !visible.has(recordNameKey(record)));
   const [first] = shown;
   const [gone] = missing;
   if (event.outcome === 'aborted' && first !== undefined && !mayStayOpen(first.topic, history)) {
-    report('aborted-visible', first, `${nameOf(first)} of an uncommitted transaction is visible`);
+    report('aborted-visible', first, `${recordNameKey(first)} of an uncommitted transaction is visible`);
   }
   if (gone === undefined) return;
   const isExcused = missing.every(({ topic, partition }) =>
@@ -57,10 +57,10 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   // to commit.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
-    const what = `${nameOf(first)} is visible in ${partitionKey(first)}, but ${nameOf(gone)} of the same transaction is not`;
+    const what = `${recordNameKey(first)} is visible in ${partitionKey(first)}, but ${recordNameKey(gone)} of the same transaction is not`;
     report('transaction-torn', gone, what);
   } else if (event.outcome === 'committed') {
-    report('transaction-lost', gone, `${nameOf(gone)} of a committed transaction is not visible`);
+    report('transaction-lost', gone, `${recordNameKey(gone)} of a committed transaction is not visible`);
   }
 }
 
@@ -76,7 +76,7 @@ function mayStayOpen(topic: string, history: ClientHistory): boolean {
  * Checks that each new producer instance of a transactional id gets an unused producer epoch. A reused epoch would not
  * fence the previous instance.
  */
-function checkEpochs(history: ClientHistory, report: ReportViolation): void {
+function checkEpochs(history: ClientHistory, report: HistoryViolationCallback): void {
   // A coordinator that lost part of its log may reuse epochs.
   if (mayHaveLostRecords(transactionsTopic, history)) return;
   const holders = new Map<string, string>();
@@ -94,16 +94,20 @@ function checkEpochs(history: ClientHistory, report: ReportViolation): void {
 }
 
 /** Checks that no read_committed consumer ever saw a record of an aborted transaction. */
-function checkReads(history: ClientHistory, transactions: readonly TransactionEvent[], report: ReportViolation): void {
+function checkReads(
+  history: ClientHistory,
+  transactions: readonly TransactionEvent[],
+  report: HistoryViolationCallback,
+): void {
   const aborted = new Set<string>();
   for (const { outcome, records } of transactions) {
-    if (outcome === 'aborted') for (const record of records) aborted.add(nameOf(record));
+    if (outcome === 'aborted') for (const record of records) aborted.add(recordNameKey(record));
   }
   for (const event of history.events) {
     if (event.type !== 'read' || event.isolation !== 'read_committed') continue;
     for (const record of event.records) {
-      if (!aborted.has(nameOf(record)) || mayStayOpen(event.topic, history)) continue;
-      report('aborted-visible', event, `${event.reader} read ${nameOf(record)}, which was not committed`);
+      if (!aborted.has(recordNameKey(record)) || mayStayOpen(event.topic, history)) continue;
+      report('aborted-visible', event, `${event.reader} read ${recordNameKey(record)}, which was not committed`);
     }
   }
 }
@@ -121,13 +125,13 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
   if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLostRecords(topic, history))) return;
   const copies = new Map<string, Map<number, TransactionRecord>>();
   for (const record of records) {
-    if (!visible.has(nameOf(record))) continue;
+    if (!visible.has(recordNameKey(record))) continue;
     const topicPartition = partitionKey(record.source);
     const known = copies.get(topicPartition) ?? new Map<number, TransactionRecord>();
     copies.set(topicPartition, known);
     const other = known.get(record.source.offset);
     if (other !== undefined) {
-      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${nameOf(other)} and as ${nameOf(record)}`;
+      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${recordNameKey(other)} and as ${recordNameKey(record)}`;
       report('copied-twice', record, what);
     }
     known.set(record.source.offset, record);
@@ -150,7 +154,7 @@ function checkOffsets(
   log: FinalLog,
   committed: number,
   copies: ReadonlyMap<number, TransactionRecord>,
-  report: ReportViolation,
+  report: HistoryViolationCallback,
 ): void {
   for (const { offset } of log.records) {
     if (offset < committed && !copies.has(offset)) {
@@ -159,7 +163,7 @@ function checkOffsets(
   }
   for (const [offset, copy] of copies) {
     if (offset < committed) continue;
-    const what = `offset ${offset} was copied as ${nameOf(copy)}, but the committed offset is ${committed}`;
+    const what = `offset ${offset} was copied as ${recordNameKey(copy)}, but the committed offset is ${committed}`;
     report('offsets-apart', log, what);
   }
 }

@@ -276,7 +276,7 @@ export type HistoryCounts = {
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
 /** A callback that receives each violation of a guarantee. */
-export type ReportViolation = (rule: HistoryRule, topicPartition: TopicPartition, message: string) => void;
+export type HistoryViolationCallback = (rule: HistoryRule, topicPartition: TopicPartition, message: string) => void;
 
 export type HistoryReport = {
   readonly counts: HistoryCounts;
@@ -286,7 +286,7 @@ export type HistoryReport = {
 };
 
 export const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
-export const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
+export const recordNameKey = ({ producer, number }: RecordName): string => `${producer}#${number}`;
 
 /** Returns the prefix of a record's value that identifies it. `parseRecordName` parses it. */
 export function formatRecordName({ producer, number }: RecordName): string {

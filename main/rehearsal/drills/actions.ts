@@ -7,7 +7,7 @@ import { describeFaultTarget } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { DrillAction, BrokerActionKind, DrillPlan, LinkPeer } from './drill-plan.ts';
+import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
 import type { RunEnvironment } from './run-changes.ts';
 import type { BrokerRole } from './roles.ts';
@@ -16,7 +16,7 @@ import { disturbProgram } from './disturb-step.ts';
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
 /** The actions that `performAction` handles. Some of them, such as `disturb`, can take a long time. */
-export type ImmediateAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
+export type DirectDrillAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
 export type ActionContext = {
   readonly world: RunEnvironment;
@@ -29,7 +29,7 @@ export type ActionContext = {
   resolve(role: BrokerRole): number;
 };
 
-export async function performAction(action: ImmediateAction, context: ActionContext): Promise<ActionResult> {
+export async function performAction(action: DirectDrillAction, context: ActionContext): Promise<ActionResult> {
   const { world, resolve } = context;
   switch (action.kind) {
     case 'broker': {
@@ -58,7 +58,7 @@ export async function performAction(action: ImmediateAction, context: ActionCont
   }
 }
 
-function peerOf(peer: LinkPeer, { resolve }: ActionContext): FaultPeer {
+function peerOf(peer: NetworkFaultPeer, { resolve }: ActionContext): FaultPeer {
   return typeof peer === 'string' ? peer : resolve(peer);
 }
 
@@ -86,7 +86,7 @@ async function heal(brokerId: number | null, { control, own }: RunEnvironment): 
   return { detail: `${faults.length + frozen.length} ended`, brokerId };
 }
 
-type LoadAction = Exclude<ImmediateAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
+type LoadAction = Exclude<DirectDrillAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
 
 async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<ActionResult> {
   const resultWithDetail = (detail: string): ActionResult => ({ detail, brokerId: null });

@@ -4,10 +4,10 @@
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';
 import type { PartitionName, WaitCondition } from './drill-plan.ts';
-import { resolveRole, type BrokerRole, type RoleContext } from './roles.ts';
+import { resolveRole, type BrokerRole, type BrokerRoleContext } from './roles.ts';
 
 /** The counters and state of a producer that conditions can check. */
-export type ProducerCounts = {
+export type ObservedProducerState = {
   readonly acknowledged: number;
   readonly failed: number;
   readonly refusals: ReadonlyMap<string, number>;
@@ -25,8 +25,8 @@ export type SchemaRegistrationCounts = { readonly acknowledged: readonly unknown
 export type RunObservations = {
   readonly nowMs: number;
   readonly view: ClusterView;
-  readonly roles: RoleContext;
-  producer(name: string): ProducerCounts | null;
+  readonly roles: BrokerRoleContext;
+  producer(name: string): ObservedProducerState | null;
   group(name: string): GroupCounts | null;
   copier(name: string): CopierCounts | null;
   registrar(name: string): SchemaRegistrationCounts | null;
@@ -264,7 +264,7 @@ function progress(count: number, wanted: number): string {
   return count < wanted ? `${formatCount(count)} of ${formatCount(wanted)}` : formatCount(count);
 }
 
-function refusedCount(producer: ProducerCounts, error: string | null): number {
+function refusedCount(producer: ObservedProducerState, error: string | null): number {
   if (error !== null) return producer.refusals.get(error) ?? 0;
   let count = 0;
   for (const each of producer.refusals.values()) count += each;

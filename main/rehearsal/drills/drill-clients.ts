@@ -5,10 +5,10 @@ import type { ClusterView } from '../../contract/views.ts';
 import { computeLinkCondition } from '../../core/link-conditions.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
-import { CopierLoad } from '../clients/copier-load.ts';
-import { GroupLoad } from '../clients/group-load.ts';
+import { CopierWorkload } from '../clients/copier-load.ts';
+import { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
-import { SchemaRegistrationLoad } from '../clients/schema-registration-load.ts';
+import { SchemaRegistrationWorkload } from '../clients/schema-registration-load.ts';
 import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { TopicOffsets } from './topic-offsets.ts';
@@ -26,10 +26,10 @@ export class DrillClients {
   readonly history: HistoryEvent[] = [];
   /** Every producer that was ever started. */
   readonly producers = new Map<string, PacedProducer>();
-  readonly groups = new Map<string, GroupLoad>();
-  readonly copiers = new Map<string, CopierLoad>();
+  readonly groups = new Map<string, ConsumerGroupWorkload>();
+  readonly copiers = new Map<string, CopierWorkload>();
   readonly programs = new Map<string, ProgramUnderTest>();
-  readonly registrars = new Map<string, SchemaRegistrationLoad>();
+  readonly registrars = new Map<string, SchemaRegistrationWorkload>();
   readonly #plan: DrillPlan;
   readonly #world: DrillEnvironment;
   readonly #seed: number;
@@ -83,7 +83,7 @@ export class DrillClients {
     const plan = this.#plan.groups.find((each) => each.name === name);
     if (plan === undefined) return;
     const { runtime, bootstrap, prefix } = this.#world;
-    const group = new GroupLoad({
+    const group = new ConsumerGroupWorkload({
       runtime,
       bootstrap,
       plan,
@@ -105,7 +105,7 @@ export class DrillClients {
     const { runtime, bootstrap, prefix } = this.#world;
     const load =
       this.copiers.get(name) ??
-      new CopierLoad({
+      new CopierWorkload({
         runtime,
         bootstrap,
         plan,
@@ -140,7 +140,7 @@ export class DrillClients {
     if (plan === undefined || !registryUrl) return;
     const { clock } = this.#world.runtime;
     const subject = this.#world.prefix + plan.subject;
-    const registrar = new SchemaRegistrationLoad({
+    const registrar = new SchemaRegistrationWorkload({
       clock,
       registryUrl,
       plan,

@@ -8,7 +8,7 @@ import {
   configsSchema,
   positiveIntegerSchema,
   durationSchema,
-  nameSchema,
+  drillIdentifierSchema,
   brokerRoleSchema,
   valueOrSettingsSchema,
 } from './drill-values.ts';
@@ -113,25 +113,29 @@ const registrar = v.strictObject({
 });
 
 const byPartition = v.strictObject({ of: v.string(), size: v.pipe(v.number(), v.integer(), v.minValue(0)) });
-const more = v.strictObject({ by: nameSchema, more: positiveIntegerSchema });
+const more = v.strictObject({ by: drillIdentifierSchema, more: positiveIntegerSchema });
 
 const wait = v.strictObject({
   acknowledged: v.optional(more),
   consumed: v.optional(more),
   copied: v.optional(more),
-  copierFenced: v.optional(nameSchema),
+  copierFenced: v.optional(drillIdentifierSchema),
   registered: v.optional(more),
   refused: v.optional(
-    v.strictObject({ by: nameSchema, error: v.optional(v.string()), more: v.optional(positiveIntegerSchema, 1) }),
+    v.strictObject({
+      by: drillIdentifierSchema,
+      error: v.optional(v.string()),
+      more: v.optional(positiveIntegerSchema, 1),
+    }),
   ),
   failed: v.optional(more),
   /**
    * Met when none of the producer's recent records has failed or has waited longer than `within` for its
    * acknowledgement.
    */
-  answered: v.optional(v.strictObject({ by: nameSchema, within: durationSchema })),
-  writesResume: v.optional(nameSchema),
-  writesStall: v.optional(v.strictObject({ by: nameSchema, for: durationSchema })),
+  answered: v.optional(v.strictObject({ by: drillIdentifierSchema, within: durationSchema })),
+  writesResume: v.optional(drillIdentifierSchema),
+  writesStall: v.optional(v.strictObject({ by: drillIdentifierSchema, for: durationSchema })),
   newLeader: v.optional(partition),
   leader: v.optional(v.strictObject({ of: partition, is: brokerRoleSchema })),
   offline: v.optional(partition),
@@ -142,12 +146,12 @@ const wait = v.strictObject({
   ended: v.optional(brokerRoleSchema),
   lag: v.optional(
     v.strictObject({
-      of: nameSchema,
+      of: drillIdentifierSchema,
       atLeast: v.optional(v.number()),
       atMost: v.optional(v.number()),
     }),
   ),
-  groupStable: v.optional(v.strictObject({ of: nameSchema, members: positiveIntegerSchema })),
+  groupStable: v.optional(v.strictObject({ of: drillIdentifierSchema, members: positiveIntegerSchema })),
   /** Met when a journal event with these fields has occurred since the last fault. */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),
@@ -174,35 +178,35 @@ const actions = {
   dropMessages: v.literal(true),
   powerLoss: brokerRoleSchema,
   heal: v.optional(v.nullable(brokerRoleSchema)),
-  startProducer: nameSchema,
-  stopProducer: nameSchema,
-  rate: v.strictObject({ of: nameSchema, perSecond: v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)) }),
-  keys: v.strictObject({ of: nameSchema, keys }),
-  addMember: nameSchema,
-  stopMember: nameSchema,
-  crashMember: nameSchema,
-  hangMember: nameSchema,
+  startProducer: drillIdentifierSchema,
+  stopProducer: drillIdentifierSchema,
+  rate: v.strictObject({ of: drillIdentifierSchema, perSecond: v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)) }),
+  keys: v.strictObject({ of: drillIdentifierSchema, keys }),
+  addMember: drillIdentifierSchema,
+  stopMember: drillIdentifierSchema,
+  crashMember: drillIdentifierSchema,
+  hangMember: drillIdentifierSchema,
   /** Makes the group's next record unprocessable, so that every member that receives it crashes. */
-  poison: nameSchema,
-  sendDeadLetters: nameSchema,
-  work: v.strictObject({ of: nameSchema, perRecord: durationSchema }),
-  restartClient: nameSchema,
-  rollBackClient: nameSchema,
-  startCopier: nameSchema,
-  crashCopier: nameSchema,
-  freezeCopier: nameSchema,
-  thawCopier: nameSchema,
+  poison: drillIdentifierSchema,
+  sendDeadLetters: drillIdentifierSchema,
+  work: v.strictObject({ of: drillIdentifierSchema, perRecord: durationSchema }),
+  restartClient: drillIdentifierSchema,
+  rollBackClient: drillIdentifierSchema,
+  startCopier: drillIdentifierSchema,
+  crashCopier: drillIdentifierSchema,
+  freezeCopier: drillIdentifierSchema,
+  thawCopier: drillIdentifierSchema,
   /**
    * Injects a fault when a user's program sends a given Kafka request, then waits until the program processes records
    * again.
    */
   disturb: disturbSchema,
-  killProgram: nameSchema,
+  killProgram: drillIdentifierSchema,
   /** Waits until the program processes new records from every partition. */
-  programWorks: nameSchema,
+  programWorks: drillIdentifierSchema,
   config: v.strictObject({ topic: topicName, set: configsSchema }),
   /** A null `bytesPerSecond` removes the quota. */
-  quota: v.strictObject({ of: nameSchema, bytesPerSecond: v.nullable(positiveIntegerSchema) }),
+  quota: v.strictObject({ of: drillIdentifierSchema, bytesPerSecond: v.nullable(positiveIntegerSchema) }),
   electPreferred: partition,
   electUnclean: partition,
 } as const;
@@ -212,7 +216,11 @@ const optionalActions = Object.fromEntries(
   Object.entries(allActions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
 ) as { [Key in keyof typeof allActions]: v.OptionalSchema<(typeof allActions)[Key], undefined> };
 
-const step = v.strictObject({ ...optionalActions, as: v.optional(nameSchema), note: v.optional(v.string()) });
+const step = v.strictObject({
+  ...optionalActions,
+  as: v.optional(drillIdentifierSchema),
+  note: v.optional(v.string()),
+});
 
 /**
  * Turns the drill into an on-call exercise (an "incident"). Its steps are hidden, and the user has to find what they
@@ -269,7 +277,7 @@ const question = v.strictObject({
 
 export const drillSchema = v.pipe(
   v.strictObject({
-    name: nameSchema,
+    name: drillIdentifierSchema,
     title: v.string(),
     teaches: v.string(),
     /** An introduction to the drill. It must not reveal the answers to the `predict` questions. */
@@ -301,11 +309,11 @@ export const drillSchema = v.pipe(
       {},
     ),
     topics: v.record(topicName, topic),
-    producers: v.optional(v.record(nameSchema, producer), {}),
-    groups: v.optional(v.record(nameSchema, group), {}),
-    copiers: v.optional(v.record(nameSchema, copier), {}),
-    programs: v.optional(v.record(nameSchema, programSchema), {}),
-    registrars: v.optional(v.record(nameSchema, registrar), {}),
+    producers: v.optional(v.record(drillIdentifierSchema, producer), {}),
+    groups: v.optional(v.record(drillIdentifierSchema, group), {}),
+    copiers: v.optional(v.record(drillIdentifierSchema, copier), {}),
+    programs: v.optional(v.record(drillIdentifierSchema, programSchema), {}),
+    registrars: v.optional(v.record(drillIdentifierSchema, registrar), {}),
     predict: v.optional(v.array(question), []),
     steps: v.pipe(v.array(step), v.minLength(1), v.maxLength(200)),
     incident: v.optional(incident),

@@ -13,13 +13,13 @@ import { filterViewByTopics, mergeDrillProgress } from './drill-progress.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRunLookup } from './earlier-run.ts';
-import type { TemporaryCluster, StartTemporaryCluster } from './fresh-cluster.ts';
+import type { TemporaryCluster, TemporaryClusterFactory } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';
 import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
-import { readReportPlayer } from './report/replay.ts';
+import { readReportReplayScript } from './report/replay.ts';
 import { renderHtmlReport } from './report/html-report.ts';
 import { renderJunitReport } from './report/junit-report.ts';
 
@@ -34,7 +34,7 @@ export type DrillHostOptions = {
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
-  readonly openCluster: StartTemporaryCluster;
+  readonly openCluster: TemporaryClusterFactory;
   push(progress: DrillProgress): void;
 };
 
@@ -241,7 +241,7 @@ export class DrillHost {
       case 'html':
         return {
           fileName: `${runId}.html`,
-          text: renderHtmlReport(run, readReportPlayer(runtime.disk, catalogDirectory)),
+          text: renderHtmlReport(run, readReportReplayScript(runtime.disk, catalogDirectory)),
         };
       case 'json':
         return { fileName: `${runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };

@@ -38,18 +38,18 @@ export type WaitCondition =
   | { readonly kind: 'copierFenced'; readonly by: string }
   | { readonly kind: 'event'; readonly fields: Readonly<Record<string, unknown>> };
 
-export type TimedWait = { readonly wait: WaitCondition; readonly withinMs: number };
+export type WaitWithTimeout = { readonly wait: WaitCondition; readonly withinMs: number };
 
 export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
 
 /** The other end of the network link that a fault affects. */
-export type LinkPeer = BrokerRole | 'clients' | 'brokers';
+export type NetworkFaultPeer = BrokerRole | 'clients' | 'brokers';
 
 export type DrillAction =
-  | (TimedWait & { readonly kind: 'wait' })
+  | (WaitWithTimeout & { readonly kind: 'wait' })
   | { readonly kind: 'pause'; readonly forMs: number }
   | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: BrokerRole }
-  | { readonly kind: 'rollingRestart'; readonly between: TimedWait | null }
+  | { readonly kind: 'rollingRestart'; readonly between: WaitWithTimeout | null }
   | {
       readonly kind: 'fault';
       readonly fault: FaultKind;
@@ -58,7 +58,7 @@ export type DrillAction =
        * The other ends of the connections that the fault affects. If the list is empty, the default for the fault kind
        * applies.
        */
-      readonly from: readonly LinkPeer[];
+      readonly from: readonly NetworkFaultPeer[];
       readonly direction: FaultDirection;
       /** The fault's parameters, converted from the drill file's names and units to those in core/fault-kinds.ts. */
       readonly amounts: Readonly<Record<string, unknown>>;

@@ -24,7 +24,7 @@ import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
 import { performRepair } from './repairs.ts';
-import { removeFrozenMarks } from '../incidents/incident-filter.ts';
+import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
 import { RunChangeTracker, type RunEnvironment } from './run-changes.ts';
 import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
@@ -358,7 +358,7 @@ export class DrillRun {
       ...this.#progress.takeChanges(),
       ...(onCall === null
         ? { drill: plan.name, title: plan.title, marks, onCall }
-        : { drill: 'incident', title: 'On call', marks: removeFrozenMarks(marks), onCall, steps: [] }),
+        : { drill: 'incident', title: 'On call', marks: removeClientFreezeEvents(marks), onCall, steps: [] }),
     });
   }
 

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 
-export const nameSchema = v.pipe(
+export const drillIdentifierSchema = v.pipe(
   v.string(),
   v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name has lower-case letters, digits and "-", at most 49'),
 );

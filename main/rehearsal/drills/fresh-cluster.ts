@@ -11,4 +11,4 @@ export type TemporaryCluster = {
 };
 
 /** Starts a temporary cluster. Throws ClusterError if it cannot be started. */
-export type StartTemporaryCluster = (needs: ClusterRequirements) => Promise<TemporaryCluster>;
+export type TemporaryClusterFactory = (needs: ClusterRequirements) => Promise<TemporaryCluster>;

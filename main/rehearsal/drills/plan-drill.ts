@@ -3,7 +3,7 @@
 import { incidentCauses } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
-import { DrillNameValidator, type ReportProblem } from './planning/drill-names.ts';
+import { DrillNameValidator, type DrillProblemReporter } from './planning/drill-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';
@@ -15,7 +15,7 @@ export function planDrill(text: string, where: string): DrillPlan {
   const located = parseDrillFile(text, where);
   const { file } = located;
   const problems: string[] = [];
-  const problem: ReportProblem = (path, message) =>
+  const problem: DrillProblemReporter = (path, message) =>
     void problems.push(`${located.at(path)}: ${path.join('.')}: ${message}`);
   const names = new DrillNameValidator(file, problem);
   const planning = { file, names, problem };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { parseBrokerRole, resolveRole, type RoleContext } from './roles.ts';
+import { parseBrokerRole, resolveRole, type BrokerRoleContext } from './roles.ts';
 
 test('resolves roles against the current view, and explains those that cannot be resolved', () => {
   const broker = (id: number) => ({ id, process: 'running' });
@@ -12,7 +12,7 @@ test('resolves roles against the current view, and explains those that cannot be
     partitions: [{ topic: 'drill-orders', partition: 0, leader: 2, replicas, inSyncReplicas: [2, 3] }],
     groups: [{ groupId: 'drill-billing', coordinator: 1 }],
   } as unknown as ClusterView;
-  const context: RoleContext = {
+  const context: BrokerRoleContext = {
     view,
     remembered: new Map([['victim', 1]]),
     random: seededRandom(1),

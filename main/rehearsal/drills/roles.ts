@@ -73,7 +73,7 @@ export function roleText(role: BrokerRole): string {
   }
 }
 
-export type RoleContext = {
+export type BrokerRoleContext = {
   readonly view: ClusterView;
   /** Broker ids by the names that earlier steps defined with `as`. */
   readonly remembered: ReadonlyMap<string, number>;
@@ -84,7 +84,7 @@ export type RoleContext = {
 };
 
 /** Returns the broker id, or the reason why no broker currently has the role. */
-export function resolveRole(role: BrokerRole, context: RoleContext): number | string {
+export function resolveRole(role: BrokerRole, context: BrokerRoleContext): number | string {
   const { view, remembered } = context;
   switch (role.kind) {
     case 'leader':
@@ -110,7 +110,7 @@ export function resolveRole(role: BrokerRole, context: RoleContext): number | st
   }
 }
 
-function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: RoleContext): number | string {
+function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: BrokerRoleContext): number | string {
   const { view, remembered } = context;
   const topic = context.topicName(role.topic);
   const partition = view.partitions.find((each) => each.topic === topic && each.partition === role.partition);
@@ -143,6 +143,6 @@ function runningBrokers(view: ClusterView): number[] {
 }
 
 /** Picks one of several candidates with the seeded random generator. */
-function chooseFrom(ids: readonly number[], { random }: RoleContext): number | null {
+function chooseFrom(ids: readonly number[], { random }: BrokerRoleContext): number | null {
   return ids.length === 0 ? null : (ids[random.below(ids.length)] ?? null);
 }

@@ -15,10 +15,10 @@ import {
   type PreFaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { DrillAction, TimedWait } from './drill-plan.ts';
+import type { DrillAction, WaitWithTimeout } from './drill-plan.ts';
 import { clusterTopicName } from './drill-topics.ts';
 import type { RunEnvironment } from './run-changes.ts';
-import { resolveRole, roleText, type BrokerRole, type RoleContext } from './roles.ts';
+import { resolveRole, roleText, type BrokerRole, type BrokerRoleContext } from './roles.ts';
 import type { RunClock } from './run-clock.ts';
 
 export type StepRunnerOptions = {
@@ -77,7 +77,7 @@ export class StepRunner {
     }
   }
 
-  async #rollingRestart(between: TimedWait | null): Promise<ActionResult> {
+  async #rollingRestart(between: WaitWithTimeout | null): Promise<ActionResult> {
     const { world, clock } = this.#options;
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
@@ -90,7 +90,7 @@ export class StepRunner {
   }
 
   /** Resolves with a description of the observed state. Throws on timeout. */
-  async #wait({ wait, withinMs }: TimedWait): Promise<string> {
+  async #wait({ wait, withinMs }: WaitWithTimeout): Promise<string> {
     const baseline = captureWaitBaseline(wait, this.#clientFacts);
     let seen = '';
     const isMet = () => {
@@ -109,7 +109,7 @@ export class StepRunner {
     throw new ClusterError('NO_SUCH_ROLE', `${roleText(role)}: ${broker}`);
   }
 
-  #roles(): RoleContext {
+  #roles(): BrokerRoleContext {
     const { world, random } = this.#options;
     return {
       view: world.view(),

@@ -2,7 +2,7 @@
 
 import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
-import type { DrillAction, LinkPeer, TimedWait, WaitCondition } from './drill-plan.ts';
+import type { DrillAction, NetworkFaultPeer, WaitWithTimeout, WaitCondition } from './drill-plan.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
@@ -45,12 +45,12 @@ function faultText({ fault, of, from, direction, amounts }: Extract<DrillAction,
   return step(amounts, { broker, others, traffic, isBothWays: direction === 'both' });
 }
 
-function senderText(from: readonly LinkPeer[], { clientId }: Readonly<Record<string, unknown>>): string {
+function senderText(from: readonly NetworkFaultPeer[], { clientId }: Readonly<Record<string, unknown>>): string {
   if (typeof clientId === 'string') return clientId;
   return from.map((peer) => (peer === 'clients' ? 'a client' : peerText(peer))).join(' or ') || 'any sender';
 }
 
-function peerText(peer: LinkPeer): string {
+function peerText(peer: NetworkFaultPeer): string {
   return peer === 'clients' ? 'its clients' : peer === 'brokers' ? 'the other brokers' : roleText(peer);
 }
 
@@ -121,7 +121,7 @@ const brokerVerbs = {
   powerLoss: 'Cut the power of',
 } as const;
 
-export function describeWait({ wait, withinMs }: TimedWait): string {
+export function describeWait({ wait, withinMs }: WaitWithTimeout): string {
   return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${formatFaultDuration(withinMs)})`}`;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, BrokerView, ClusterView, Fault, JournalEntry, JournalEvent } from '../../contract/views.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
-import { removeFrozenMarks, IncidentFilter } from './incident-filter.ts';
+import { removeClientFreezeEvents, IncidentFilter } from './incident-filter.ts';
 
 const event = (entry: JournalEntry): JournalEvent => {
   return { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry };
@@ -84,7 +84,7 @@ test("shows a broker's true state again after it has been restarted", async () =
 
 test('removeFrozenMarks removes "frozen" events from a client timeline', () => {
   const baseMark = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
-  const marks = removeFrozenMarks([
+  const marks = removeClientFreezeEvents([
     { ...baseMark, kind: 'error' },
     { ...baseMark, kind: 'frozen' },
   ]);

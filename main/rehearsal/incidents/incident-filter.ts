@@ -147,6 +147,6 @@ const emptyMetrics = {
 };
 
 /** Removes the "frozen" events from a client timeline, because a real client could not log that it is frozen. */
-export function removeFrozenMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
+export function removeClientFreezeEvents(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

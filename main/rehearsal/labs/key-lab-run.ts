@@ -6,7 +6,7 @@ import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, KeyLabLayo
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
-import { GroupLoad } from '../clients/group-load.ts';
+import { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { createTopic, removeTopicIfExists } from '../drills/drill-admin.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -43,7 +43,7 @@ const sessionTimeoutMs = 15_000;
 export class KeyLabRun {
   readonly #options: KeyLabRunOptions;
   readonly #client: ClusterClient;
-  readonly #group: GroupLoad;
+  readonly #group: ConsumerGroupWorkload;
   readonly #history: HistoryEvent[] = [];
   readonly #beganMs: number;
   readonly #acknowledged = new Map<number, number>();
@@ -74,7 +74,7 @@ export class KeyLabRun {
     this.#links = new BrokerBandwidthLimiter(options.control);
     this.#beganMs = runtime.clock.monotonicMs();
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-lab' });
-    this.#group = new GroupLoad({
+    this.#group = new ConsumerGroupWorkload({
       runtime,
       random: runtime.random,
       bootstrap,

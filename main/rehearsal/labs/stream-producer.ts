@@ -6,7 +6,7 @@ import { expandCompositeKeys } from './models/key-load.ts';
 import { createWeightedKeyPicker, expandKeyStream } from './models/key-stream.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
-import { ClientProducer } from '../clients/client-producer.ts';
+import { BatchingProducer } from '../clients/client-producer.ts';
 import { formatRecordName } from '../delivery-checks/history.ts';
 import { findProducerPreset, presets } from '../clients/producer-presets.ts';
 
@@ -31,7 +31,7 @@ const limitedLinkBatchSize = 65_536;
 
 export class StreamProducer {
   readonly #options: StreamProducerOptions;
-  readonly #producer: ClientProducer;
+  readonly #producer: BatchingProducer;
   readonly #nextKey: () => Buffer | null;
   #timer: Timer | null = null;
   #sent = 0;
@@ -44,7 +44,7 @@ export class StreamProducer {
     const defaults = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
     if (defaults === undefined) throw new Error('there is no preset');
     const settings = setup.brokers === undefined ? defaults : { ...defaults, batchSize: limitedLinkBatchSize };
-    this.#producer = new ClientProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
+    this.#producer = new BatchingProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
     const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyStream(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));
   }

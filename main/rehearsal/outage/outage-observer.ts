@@ -23,7 +23,7 @@ import {
   type ProbeResponse,
 } from './availability-probes.ts';
 
-export type ObserverOptions = {
+export type OutageObserverOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
@@ -80,11 +80,11 @@ export function canProbeWrites(topic: string): boolean {
 }
 
 export class OutageObserver {
-  readonly #options: ObserverOptions;
+  readonly #options: OutageObserverOptions;
   readonly #clients = new Set<ClusterClient>();
   #isClosed = false;
 
-  constructor(options: ObserverOptions) {
+  constructor(options: OutageObserverOptions) {
     this.#options = options;
   }
 

@@ -15,10 +15,10 @@ import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import { LatencySample } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
-import { parseRecordNumber, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
-import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, trialPartitions } from './trial-topic.ts';
+import { parseRecordNumber, BenchmarkLoadGenerator, type BenchmarkLoadOptions } from './trial-load.ts';
+import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, benchmarkPartitionCount } from './trial-topic.ts';
 
-export type PresetTrialOptions = TrialLoadOptions & {
+export type PresetTrialOptions = BenchmarkLoadOptions & {
   readonly client: ClusterClient;
   readonly control: Pick<ClusterControl, 'kill' | 'start'>;
   readonly seconds: number;
@@ -64,7 +64,7 @@ export class PresetTrial {
     this.#options.onPhase('warm-up');
     const { client, runtime, replicationFactor } = this.#options;
     await createTrialTopic(client, runtime.clock, this.#topic, replicationFactor);
-    const load = await TrialLoad.start(this.#options, this.#topic);
+    const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic);
     await load.sendAtFullSpeed(warmUpMs);
     await load.producer.close();
   }
@@ -96,7 +96,7 @@ export class PresetTrial {
       compressedBytes,
       requests,
       topic: {
-        partitions: trialPartitions,
+        partitions: benchmarkPartitionCount,
         replicationFactor,
         minInSyncReplicas: minInSyncReplicas(replicationFactor),
       },
@@ -115,7 +115,7 @@ export class PresetTrial {
 
   async #measureSpeed(forMs: number): Promise<number> {
     this.#options.onPhase('throughput');
-    const load = await TrialLoad.start(this.#options, this.#topic);
+    const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic);
     await load.sendAtFullSpeed(connectedMs);
     const before = load.producer.counters;
     const tookMs = await load.sendAtFullSpeed(forMs);
@@ -128,7 +128,7 @@ export class PresetTrial {
   async #measureLatency(forMs: number): Promise<LatencySample> {
     this.#options.onPhase('latency');
     const latencies = new LatencySample();
-    const load = await TrialLoad.start(this.#options, this.#topic, { latencies });
+    const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic, { latencies });
     const { clock } = this.#options.runtime;
     await load.sendAtRate(latencyRatePerSecond, clock.monotonicMs() + forMs);
     await load.producer.flush();
@@ -150,7 +150,7 @@ async function measureKill(options: PresetTrialOptions): Promise<NonNullable<Pre
   const topic = `highwater-trial-${options.preset.name}-kill`;
   await createTrialTopic(client, clock, topic, replicationFactor);
   const ledger = new RecordLedger(recordsMax);
-  const load = await TrialLoad.start(options, topic, { ledger });
+  const load = await BenchmarkLoadGenerator.start(options, topic, { ledger });
   const beganMs = clock.monotonicMs();
   try {
     const sending = load.sendAtRate(killRatePerSecond, beganMs + 1000 + downMs + options.seconds * 1000);

@@ -4,12 +4,12 @@
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { ClientProducer, type SendOutcome } from '../clients/client-producer.ts';
+import { BatchingProducer, type SendOutcome } from '../clients/client-producer.ts';
 import type { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import type { LatencySample } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 
-export type TrialLoadOptions = {
+export type BenchmarkLoadOptions = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly preset: ProducerPreset;
@@ -18,7 +18,7 @@ export type TrialLoadOptions = {
 };
 
 /** Optional recorders for each record's latency and outcome. */
-export type TrialRecorders = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
+export type BenchmarkRecorders = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
 
 const tickMs = 5;
 const burstRecords = 500;
@@ -27,9 +27,9 @@ const numberDigits = 10;
 const gapFromMs = 50;
 const gapsMax = 1000;
 
-export class TrialLoad {
-  readonly producer: ClientProducer;
-  readonly #options: TrialLoadOptions;
+export class BenchmarkLoadGenerator {
+  readonly producer: BatchingProducer;
+  readonly #options: BenchmarkLoadOptions;
   readonly #topic: string;
   readonly #latencies: LatencySample | null;
   readonly #ledger: RecordLedger | null;
@@ -40,7 +40,7 @@ export class TrialLoad {
   /** The periods longer than `gapFromMs` in which a partition acknowledged no record. */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
-  private constructor(options: TrialLoadOptions, topic: string, recorders: TrialRecorders) {
+  private constructor(options: BenchmarkLoadOptions, topic: string, recorders: BenchmarkRecorders) {
     this.#options = options;
     this.#topic = topic;
     this.#latencies = recorders.latencies ?? null;
@@ -48,12 +48,16 @@ export class TrialLoad {
     this.#filler = orderFiller(options.recordBytes);
     const { runtime, bootstrap, preset } = options;
     const { settings } = preset;
-    this.producer = new ClientProducer({ runtime, bootstrap, clientId: `trial-${preset.name}`, settings });
+    this.producer = new BatchingProducer({ runtime, bootstrap, clientId: `trial-${preset.name}`, settings });
   }
 
   /** Resolves when the producer has the topic's metadata. */
-  static async start(options: TrialLoadOptions, topic: string, recorders: TrialRecorders = {}): Promise<TrialLoad> {
-    const load = new TrialLoad(options, topic, recorders);
+  static async start(
+    options: BenchmarkLoadOptions,
+    topic: string,
+    recorders: BenchmarkRecorders = {},
+  ): Promise<BenchmarkLoadGenerator> {
+    const load = new BenchmarkLoadGenerator(options, topic, recorders);
     await load.producer.start([topic]);
     return load;
   }

@@ -8,7 +8,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 
-export const trialPartitions = 6;
+export const benchmarkPartitionCount = 6;
 const adminTimeoutMs = 10_000;
 const leadersTimeoutMs = 10_000;
 const pollMs = 50;
@@ -32,7 +32,7 @@ export async function createTrialTopic(
   const configs = [{ name: 'min.insync.replicas', value: String(minInSyncReplicas(replicationFactor)) }];
   const deadlineMs = clock.monotonicMs() + leadersTimeoutMs;
   for (;;) {
-    const topics = [{ name, numPartitions: trialPartitions, replicationFactor, configs }];
+    const topics = [{ name, numPartitions: benchmarkPartitionCount, replicationFactor, configs }];
     const response = await client.sendToAny(createTopicsApi, { topics, timeoutMs: adminTimeoutMs }, adminTimeoutMs);
     const result = response.topics[0];
     if (result?.errorCode === ErrorCode.NONE) break;
@@ -47,7 +47,8 @@ export async function createTrialTopic(
   while (clock.monotonicMs() < deadlineMs) {
     await client.refresh([name]);
     const known = client.topic(name);
-    if (known?.partitions.length === trialPartitions && known.partitions.every(({ leader }) => leader >= 0)) return;
+    if (known?.partitions.length === benchmarkPartitionCount && known.partitions.every(({ leader }) => leader >= 0))
+      return;
     await pause(clock, pollMs);
   }
   throw new ClusterError('NO_LEADER', `timed out waiting for the partition leaders of ${name}`);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ProgramTrialResult } from '../program/trial.ts';
-import { combineAttempts, needsAnotherAttempt, type AttemptContext } from './attempts.ts';
+import { combineAttempts, needsAnotherAttempt, type TrialAttemptContext } from './attempts.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const context: AttemptContext = {
+const context: TrialAttemptContext = {
   promise: 'at-least-once',
   commitsEarly: false,
   commits: [],

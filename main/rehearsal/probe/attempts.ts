@@ -6,7 +6,7 @@ import type { ProgramTrialResult } from '../program/trial.ts';
 import { diagnoseCause, type ProbeEvidence } from './explain.ts';
 import { isRequiredTrial } from './moments.ts';
 
-export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
+export type TrialAttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
    * Whether the number of output records varies between input records, as with a filter. More attempts are then needed,
@@ -41,7 +41,7 @@ const confirmingFailures = 2;
 export function needsAnotherAttempt(
   moment: ProbeMoment,
   attempts: readonly ProgramTrialResult[],
-  context: AttemptContext,
+  context: TrialAttemptContext,
 ): boolean {
   const last = attempts.at(-1);
   if (last === undefined) return true;
@@ -66,7 +66,7 @@ export function needsAnotherAttempt(
 export function combineAttempts(
   moment: ProbeMoment,
   attempts: readonly ProgramTrialResult[],
-  context: AttemptContext,
+  context: TrialAttemptContext,
   elapsedMs: number,
 ): ProbeMomentResult {
   const { promise } = context;
@@ -112,7 +112,7 @@ export function combineAttempts(
 function findDoubt(
   moment: ProbeMoment,
   attempts: readonly ProgramTrialResult[],
-  context: AttemptContext,
+  context: TrialAttemptContext,
 ): string | null {
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;

@@ -7,7 +7,7 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { StartTemporaryCluster } from '../drills/fresh-cluster.ts';
+import type { TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
 import { generateDrillForFirstFinding, generateDrillForProbeTrial } from './found-drill.ts';
 import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
@@ -21,7 +21,7 @@ export type ProbeHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk'>;
   /** The directory of saved reports and runs. */
   readonly directory: string;
-  readonly openCluster: StartTemporaryCluster;
+  readonly openCluster: TemporaryClusterFactory;
   push(view: ProbeView): void;
 };
 

@@ -10,18 +10,18 @@ import type {
   ProbeReport,
 } from '../../contract/probe-views.ts';
 import { ProgramNotReadyError } from '../program/not-ready.ts';
-import { timerCommitFromMs } from '../program/patience.ts';
+import { autoCommitDelayThresholdMs } from '../program/patience.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
 import { runTrial, type ProgramTrialResult } from '../program/trial.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
 import type { ProgramTraits } from './advice.ts';
-import { combineAttempts, needsAnotherAttempt, type AttemptContext } from './attempts.ts';
+import { combineAttempts, needsAnotherAttempt, type TrialAttemptContext } from './attempts.ts';
 import { buildFindings, hasWeakAcks } from './explain.ts';
 import { listProbeTrials } from './moments.ts';
 import { findFirstCommit } from '../program/observed-commits.ts';
-import { buildRecordStory } from './record-story.ts';
+import { buildLostRecordHistory } from './record-story.ts';
 import { explainNoFaultInjected, explainInconclusiveProbe } from './untried.ts';
 
 export type ProbeRunOptions = {
@@ -203,7 +203,7 @@ export class ProbeRun {
     return 'its committed offsets move backwards, so a worker may commit past a record that another has not finished';
   }
 
-  get #context(): AttemptContext {
+  get #context(): TrialAttemptContext {
     const { conversation, baseline } = this.#program;
     return {
       promise: this.#options.promise,
@@ -212,7 +212,7 @@ export class ProbeRun {
       producers: this.#producers,
       hasSeveralPatterns: (baseline?.patterns.length ?? 0) > 1,
       isOrderOpen: this.#isOrderOpen,
-      commitsOnTimer: this.#program.times.commitDelayMs >= timerCommitFromMs,
+      commitsOnTimer: this.#program.times.commitDelayMs >= autoCommitDelayThresholdMs,
       knownCauses: new Set(this.#trials.flatMap(({ result }) => result.cause ?? [])),
     };
   }
@@ -276,7 +276,7 @@ export class ProbeRun {
     const { feed, conversation } = this.#program;
     const [story] = attempts.flatMap(
       ({ count, lastMs }) =>
-        buildRecordStory({
+        buildLostRecordHistory({
           lost: count().lost,
           records: feed.records,
           committedMs: (record) => findFirstCommit(conversation.commits, record)?.atMs ?? null,

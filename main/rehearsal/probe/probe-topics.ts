@@ -13,7 +13,7 @@ import type { ClusterRequirements } from '../drills/fresh-cluster.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { probeClientId } from '../program/record-feed.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { offsetSpec } from '../../wire/protocol/messages/list-offsets.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 
 /** How long to retry ListOffsets, since a newly elected leader does not know its high watermark immediately. */
 const listOffsetsTimeoutMs = 5000;
@@ -68,7 +68,7 @@ async function requireUnused(
   let ends: readonly ListedOffset[] = [];
   const isRead = ({ errorCode }: ListedOffset): boolean => errorCode === ErrorCode.NONE;
   const readEndOffsets = async (): Promise<boolean> => {
-    ends = await listOffsets(client, topicPartitions, { timestamp: offsetSpec.latest });
+    ends = await listOffsets(client, topicPartitions, { timestamp: listOffsetsSpecialTimestamps.latest });
     return ends.every(isRead);
   };
   await pollUntil(clock, readEndOffsets, listOffsetsTimeoutMs);

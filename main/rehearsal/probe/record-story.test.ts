@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { buildRecordStory } from './record-story.ts';
-import { renderRecordStory } from './story-html.ts';
+import { buildLostRecordHistory } from './record-story.ts';
+import { renderLostRecordHistory } from './story-html.ts';
 
 /** Returns the step titles for a record that was sent at 1000 ms, with a kill at 1050 ms. */
 function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
   const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };
-  const story = buildRecordStory({
+  const story = buildLostRecordHistory({
     lost: [{ ...record, copies, handledMs: null }],
     records: new Map([['r1', record]]),
     committedMs: () => committedMs,
     disturbedMs: 1050,
   });
   const html =
-    story === null ? '' : renderRecordStory(story, { disturbance: 'kill', api: 'OffsetCommit', when: 'after' });
+    story === null ? '' : renderLostRecordHistory(story, { disturbance: 'kill', api: 'OffsetCommit', when: 'after' });
   return html.match(/(?<=<b>)[^<]+/g) ?? [];
 }
 

@@ -16,7 +16,12 @@ type StoryEvidence = {
  * Builds the timeline of one lost record. It prefers a record whose offset was committed before the fault, because that
  * is the clearest case.
  */
-export function buildRecordStory({ lost, records, committedMs, disturbedMs }: StoryEvidence): LostRecordHistory | null {
+export function buildLostRecordHistory({
+  lost,
+  records,
+  committedMs,
+  disturbedMs,
+}: StoryEvidence): LostRecordHistory | null {
   const stories = lost.flatMap(({ id, copies }) => {
     const record = records.get(id);
     if (record === undefined) return [];

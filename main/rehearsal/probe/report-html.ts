@@ -14,9 +14,9 @@ import {
   probeVerdictText,
   probeVerdictTitle,
 } from '../timeline/probe-words.ts';
-import { renderRecordStory, storyStyle } from './story-html.ts';
+import { renderLostRecordHistory, lostRecordHistoryCss } from './story-html.ts';
 
-const style = `${storyStyle}
+const style = `${lostRecordHistoryCss}
 code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
 .finding{border-left:4px solid var(--bad);background:var(--panel);padding:12px 16px;border-radius:4px;margin:16px 0;max-width:76ch}.finding p{margin:4px 0}.sound{border-color:var(--ok)}
 .talk{border-collapse:collapse;width:100%}.talk td,.talk th{padding:0 8px;vertical-align:top;text-align:left}.talk th{color:var(--soft);font-weight:500;padding-bottom:8px}
@@ -51,7 +51,7 @@ function storyHtml({ findings, moments }: ProbeReport): string {
   const found = findings
     .flatMap((finding) => finding.moments.map((index) => moments[index]))
     .find((each) => each?.story);
-  return found?.story === undefined ? '' : renderRecordStory(found.story, found.moment);
+  return found?.story === undefined ? '' : renderLostRecordHistory(found.story, found.moment);
 }
 
 function untriedHtml({ notTried }: ProbeReport): string {

@@ -13,14 +13,14 @@ type StoryStep = {
   readonly kind: 'normal' | 'fault' | 'missing';
 };
 
-export const storyStyle = `
+export const lostRecordHistoryCss = `
 .story{display:flex;list-style:none;margin:12px 0 24px;padding:0}.story li{flex:1;position:relative;margin-top:8px;padding:16px 16px 0 0;border-top:2px solid var(--accent)}
 .story li::before{content:"";position:absolute;top:-8px;left:0;width:14px;height:14px;box-sizing:border-box;border-radius:50%;background:var(--accent)}.story b,.story span{display:block}
 .story .fault{border-top:2px dashed var(--bad)}.story .fault::before{border-radius:2px;background:var(--bad)}.story .fault b,.story .missing b{color:var(--bad)}
 .story .missing{border-top-color:transparent}.story .missing::before{border:2px solid var(--bad);background:var(--bg)}
 @media(max-width:640px){.story{display:block}.story li{padding-bottom:12px}}`;
 
-export function renderRecordStory(story: LostRecordHistory, moment: ProbeMoment): string {
+export function renderLostRecordHistory(story: LostRecordHistory, moment: ProbeMoment): string {
   const items = listSteps(story, moment).map(({ title, detail, afterMs, kind }) => {
     const time =
       afterMs === null

@@ -3,7 +3,7 @@
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
-import { awaitRequest, BrokerFaults, catchMessage } from './held-requests.ts';
+import { awaitRequest, BrokerFaultSet, holdNextMessage } from './held-requests.ts';
 import { exitText } from './instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { InputRecord } from './record-feed.ts';
@@ -60,8 +60,8 @@ export async function injectDisturbance(
   if (disturbance === 'error' || disturbance === 'fatal') {
     return failRequest(program, api, (errorCodes[api] ?? groupErrorCodes)[disturbance]);
   }
-  const holds = new BrokerFaults(program);
-  const caught = await catchMessage(program, holds, moment, isAtStart);
+  const holds = new BrokerFaultSet(program);
+  const caught = await holdNextMessage(program, holds, moment, isAtStart);
   if (caught?.held === undefined) {
     await holds.end('deliver');
     return null;
@@ -103,7 +103,7 @@ export async function injectDisturbance(
 async function kill(
   program: ProgramUnderTest,
   { api, when }: ProbeMoment,
-  holds: BrokerFaults,
+  holds: BrokerFaultSet,
 ): Promise<readonly InputRecord[]> {
   const { ledger, positions } = program;
   const findExposed = (): readonly InputRecord[] =>
@@ -127,7 +127,7 @@ async function kill(
   return exposed;
 }
 
-async function terminate(program: ProgramUnderTest, holds: BrokerFaults): Promise<Effect> {
+async function terminate(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<Effect> {
   const { instances } = program;
   instances.terminate();
   const hasExited = (): boolean => instances.running === 0;
@@ -138,7 +138,7 @@ async function terminate(program: ProgramUnderTest, holds: BrokerFaults): Promis
   return isGraceful ? {} : { note: `it was killed ${shutdownMs / 1000} s after SIGTERM` };
 }
 
-async function freeze(program: ProgramUnderTest, holds: BrokerFaults): Promise<Effect> {
+async function freeze(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<Effect> {
   const isFrozen = program.instances.freeze();
   await holds.end('deliver');
   if (!isFrozen) return { doubt: 'the program could not be frozen' };
@@ -174,7 +174,7 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
 }
 
 /** Drops all writes, including retries, for `refusedMs`. */
-async function refuse(program: ProgramUnderTest, holds: BrokerFaults): Promise<void> {
+async function refuse(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<void> {
   await program.pollUntil(async () => {
     for (const { id, fault, held } of holds.active) {
       if (held === undefined) continue;
@@ -188,7 +188,7 @@ async function refuse(program: ProgramUnderTest, holds: BrokerFaults): Promise<v
 }
 
 async function failRequest(program: ProgramUnderTest, api: string, code: string): Promise<InjectedFault | null> {
-  const faults = new BrokerFaults(program);
+  const faults = new BrokerFaultSet(program);
   await faults.addToAll((brokerId) => ({ kind: 'error', brokerId, api, code, count: 1 }));
   const hasFailed = await awaitRequest(program, () => faults.hasEnded);
   const atMs = program.world.runtime.clock.wallMs();
@@ -203,9 +203,9 @@ async function failRequest(program: ProgramUnderTest, api: string, code: string)
 async function loseUnreplicatedWrite(
   program: ProgramUnderTest,
   { fault: { brokerId } }: ActiveFault,
-  holds: BrokerFaults,
+  holds: BrokerFaultSet,
 ): Promise<void> {
-  const cut = new BrokerFaults(program);
+  const cut = new BrokerFaultSet(program);
   await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
   const cutMs = program.world.runtime.clock.wallMs();
   await holds.end('deliver');
@@ -218,7 +218,7 @@ async function loseUnreplicatedWrite(
  * Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next trial starts with a
  * healthy cluster.
  */
-async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: BrokerFaults): Promise<void> {
+async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: BrokerFaultSet): Promise<void> {
   const { control, view } = program.world;
   await control.kill(brokerId);
   await program.pollUntil(() => view().partitions.every(({ leader }) => leader !== brokerId), failoverMsMax);

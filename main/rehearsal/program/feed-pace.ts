@@ -3,7 +3,7 @@
 
 import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
 
-export type FeedPaceInput = {
+export type RecordPacingInput = {
   readonly records: readonly InputRecord[];
   /** Whether the program has written a result for the record or has committed past it. */
   readonly isReached: (record: InputRecord) => boolean;
@@ -22,7 +22,7 @@ export const slowPaceMs = 400;
 /** If a partition has received no record for this many times `idleMs`, it gets more despite its backlog. */
 const starvedPeriods = 5;
 
-export function countRecordsToWrite(inputPartition: InputPartition, input: FeedPaceInput): number {
+export function countRecordsToWrite(inputPartition: InputPartition, input: RecordPacingInput): number {
   const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
   const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(inputPartition));
   const backlog = own.length - 1 - own.findLastIndex(isReached);

@@ -16,7 +16,7 @@ const watchMs = 3;
  * A set of injected faults that are ended together. Usually it has the same fault on every running broker, because any
  * broker may receive the program's request.
  */
-export class BrokerFaults {
+export class BrokerFaultSet {
   readonly #program: ProgramUnderTest;
   readonly #ids = new Set<string>();
 
@@ -66,9 +66,9 @@ export class BrokerFaults {
  *
  * Set `isAtStart` for a request that is sent only at startup. The program is then restarted to trigger it.
  */
-export async function catchMessage(
+export async function holdNextMessage(
   program: ProgramUnderTest,
-  holds: BrokerFaults,
+  holds: BrokerFaultSet,
   { disturbance, api, when }: ProbeMoment,
   isAtStart: boolean,
 ): Promise<ActiveFault | null> {

@@ -7,7 +7,7 @@ import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../s
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../../serde/schemas/framing.ts';
 import { createMessageWriter } from '../../serde/schemas/message-writer.ts';
-import { ValueProblem } from '../../serde/schemas/value-problem.ts';
+import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
 import type { InputSchema, InputSchemas } from '../drill-environment.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import { defaultRecordTemplate, type ProgramPlan } from './program-plan.ts';
@@ -73,12 +73,12 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     );
   };
   return (text) => {
-    let problem: ValueProblem | null = null;
+    let problem: SchemaValueError | null = null;
     for (const reading of readingsOf(text)) {
       try {
         return addConfluentFraming(schema.id, messageIndexes, write(reading));
       } catch (error) {
-        if (!(error instanceof ValueProblem)) throw error;
+        if (!(error instanceof SchemaValueError)) throw error;
         problem ??= error;
       }
     }

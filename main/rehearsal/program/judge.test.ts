@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { record } from './evidence.test-kit.ts';
-import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type JudgingRules } from './judge.ts';
+import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type OutputCheckRules } from './judge.ts';
 
 type Topics = readonly (string | null)[];
 
-const rules = (...patterns: Topics[]): JudgingRules => ({
+const rules = (...patterns: Topics[]): OutputCheckRules => ({
   patterns: patterns.map((topics) => countByTopic(record(0, topics).results)),
   countsDuplicates: true,
 });

@@ -7,7 +7,7 @@
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 
-export type JudgedResult = {
+export type OutputRecordPosition = {
   /** The topic of the result, or null for a result outside Kafka. */
   readonly topic: string | null;
   readonly partition: number;
@@ -26,7 +26,7 @@ export type RecordEvidence = {
    * The output that the program wrote for this record. Copies in intermediate topics, such as retry topics, are
    * excluded.
    */
-  readonly results: readonly JudgedResult[];
+  readonly results: readonly OutputRecordPosition[];
   /**
    * True once no more output is expected: the program has moved past the record, and all output up to that point has
    * been read.
@@ -38,7 +38,7 @@ export type RecordEvidence = {
 /** The number of output records that one input record produced, by topic. The null key counts output outside Kafka. */
 export type ResultCounts = ReadonlyMap<string | null, number>;
 
-export type JudgingRules = {
+export type OutputCheckRules = {
   /** The distinct output counts that input records produced in the run without faults. */
   readonly patterns: readonly ResultCounts[];
   /**
@@ -65,7 +65,7 @@ export type OutcomeCounts = {
   readonly slowestMs: number | null;
 };
 
-export function judgeRecord(record: RecordEvidence, rules: JudgingRules): RecordVerdict {
+export function judgeRecord(record: RecordEvidence, rules: OutputCheckRules): RecordVerdict {
   const actual = countByTopic(record.results);
   if (record.offset === null && actual.size === 0) return { state: 'handled', expected: 0, duplicates: 0 };
   const complete = findCompletePattern(actual, rules.patterns);
@@ -88,7 +88,7 @@ export function judgeRecord(record: RecordEvidence, rules: JudgingRules): Record
  */
 export function countOutcomes(
   records: readonly RecordEvidence[],
-  rules: JudgingRules,
+  rules: OutputCheckRules,
   before: ReadonlyMap<string, number>,
 ): OutcomeCounts {
   const lost: RecordOutcome[] = [];
@@ -118,7 +118,7 @@ export function meetsGuarantee(
   return promise === 'at-least-once' || twice.length === 0;
 }
 
-export function countByTopic(results: readonly JudgedResult[]): ResultCounts {
+export function countByTopic(results: readonly OutputRecordPosition[]): ResultCounts {
   const counts = new Map<string | null, number>();
   for (const { topic } of results) counts.set(topic, (counts.get(topic) ?? 0) + 1);
   return counts;

@@ -28,14 +28,15 @@ export type ProgramTimeouts = {
 export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, paceMs: 300, commitDelayMs: 5000 };
 
 /** If a program commits a record at least this long after writing its output, it is assumed to commit on a timer. */
-export const timerCommitFromMs = 400;
+export const autoCommitDelayThresholdMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
 /** The upper limit of `overtakeMs`. A held request must be released before the client gives up on it. */
 const overtakeMsMax = 45_000;
 
 export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): ProgramTimeouts {
-  const commitIntervalMs = commitDelayMs < timerCommitFromMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
+  const commitIntervalMs =
+    commitDelayMs < autoCommitDelayThresholdMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
   const workMs = 3 * handlingMs + 2 * commitDelayMs;
   return {
     stallMs: 50_000 + 3 * startMs + workMs,

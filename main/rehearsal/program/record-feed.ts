@@ -3,7 +3,7 @@
 
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
-import { ClientProducer } from '../clients/client-producer.ts';
+import { BatchingProducer } from '../clients/client-producer.ts';
 import { findProducerPreset } from '../clients/producer-presets.ts';
 import type { InputSchemas } from '../drill-environment.ts';
 import type { HelperCommands } from './helper-commands.ts';
@@ -63,7 +63,7 @@ export const inputPartitionName = ({ topic, partition }: InputPartition): string
 
 export class RecordFeed {
   readonly #options: RecordFeedOptions;
-  readonly #producer: ClientProducer;
+  readonly #producer: BatchingProducer;
   /**
    * The input records by id, in write order. A record passed to the `send` command is added only if the command
    * succeeds, since that is the program's acknowledgement.
@@ -90,7 +90,7 @@ export class RecordFeed {
     const base = findProducerPreset('durable')?.settings;
     if (base === undefined) throw new Error('there is no preset "durable"');
     const settings = { ...base, ...producerOverrides };
-    this.#producer = new ClientProducer({ runtime, bootstrap, clientId: probeClientId, settings });
+    this.#producer = new BatchingProducer({ runtime, bootstrap, clientId: probeClientId, settings });
   }
 
   /**

@@ -2,7 +2,7 @@
 
 import type { CommittedPositions } from './committed-positions.ts';
 import { countOutcomes, judgeRecord } from './judge.ts';
-import type { JudgingRules, OutcomeCounts, RecordEvidence, RecordVerdict } from './judge.ts';
+import type { OutputCheckRules, OutcomeCounts, RecordEvidence, RecordVerdict } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, type InputRecord, type RecordFeed } from './record-feed.ts';
 import type { RequestLog } from './request-log.ts';
@@ -23,7 +23,7 @@ export type RecordLedgerOptions = {
 const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
 export class RecordLedger {
-  rules: JudgingRules = { patterns: [], countsDuplicates: false };
+  rules: OutputCheckRules = { patterns: [], countsDuplicates: false };
   /**
    * False if the program commits no offsets to Kafka. A record then counts as consumed once a later record of the same
    * partition has output.

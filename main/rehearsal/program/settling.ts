@@ -28,8 +28,8 @@ export async function waitUntilRecordsJudged(
     const open = records.filter((record) => !('expected' in ledger.judge(record)));
     if (open.length === 0) return true;
     const uncontrolled = open.filter((record) => ledger.judge(record).state === 'needs control');
-    if (!(await sendControlCopies(program, uncontrolled))) return false;
-    if (!(await awaitFinished(program, () => open.flatMap(findAwaited), limitMs))) return false;
+    if (!(await resendRecordsForComparison(program, uncontrolled))) return false;
+    if (!(await waitUntilRecordsFinished(program, () => open.flatMap(findAwaited), limitMs))) return false;
   }
 }
 
@@ -37,7 +37,10 @@ export async function waitUntilRecordsJudged(
  * Sends each record again with the same record number and a new id. Returns false if a copy is not acknowledged in
  * time.
  */
-export async function sendControlCopies(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
+export async function resendRecordsForComparison(
+  program: ObservedProgram,
+  records: readonly InputRecord[],
+): Promise<boolean> {
   for (const record of records) {
     const isSent = await program.waitFor(async () => {
       const control = await program.feed.writeOne(record, record.number);
@@ -53,7 +56,7 @@ export async function sendControlCopies(program: ObservedProgram, records: reado
  * Waits until `findAwaited` returns no records. A record is marked as finished once the program has committed past it
  * and all results written until then have been read. Returns false if the program stalls.
  */
-export function awaitFinished(
+export function waitUntilRecordsFinished(
   program: ObservedProgram,
   findAwaited: () => readonly InputRecord[],
   limitMs?: number,

@@ -11,7 +11,7 @@ import {
 import type { ResultCounts } from './judge.ts';
 import type { ObservedProgram } from './observed-program.ts';
 import type { InputRecord } from './record-feed.ts';
-import { awaitFinished, sendControlCopies } from './settling.ts';
+import { waitUntilRecordsFinished, resendRecordsForComparison } from './settling.ts';
 
 export type Baseline = {
   readonly records: readonly InputRecord[];
@@ -64,12 +64,12 @@ export async function observeUndisturbed(program: ObservedProgram, startMs: numb
   ledger.usesCommits = hasGroup && (await program.waitFor(hasCommitted, () => 0, firstCommitMsMax));
 
   const finish = (some: readonly InputRecord[]): Promise<boolean> =>
-    awaitFinished(program, () => some.filter((record) => !ledger.isFinished(record)));
+    waitUntilRecordsFinished(program, () => some.filter((record) => !ledger.isFinished(record)));
   const evidence = () => records.map((record) => ledger.evidence(record));
   if (!(await finish(records))) return null;
   const chosen = new Set(chooseRecordsToResend(evidence()).map(({ id }) => id));
   const controlled = records.filter(({ id }) => chosen.has(id));
-  if (!(await sendControlCopies(program, controlled))) return null;
+  if (!(await resendRecordsForComparison(program, controlled))) return null;
   if (!(await finish(controlled.flatMap((record) => ledger.controlOf(record) ?? [])))) return null;
 
   program.times = measureTimes(evidence(), conversation.commits, startMs);

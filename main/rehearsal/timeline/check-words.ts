@@ -17,7 +17,7 @@ export function targetName(target: OutageTarget): string {
   return target.kind === 'broker' ? `broker ${target.id}` : `rack ${target.name}`;
 }
 
-export function countFindings(findings: readonly Finding[]): string {
+export function formatFindingCounts(findings: readonly Finding[]): string {
   const counts = findingLevels.flatMap((level) => {
     const count = findings.filter((finding) => finding.level === level).length;
     return count === 0 ? [] : level === 'warning' ? plural(count, level) : `${formatCount(count)} ${level}`;

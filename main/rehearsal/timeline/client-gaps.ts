@@ -25,7 +25,7 @@ export type ClientGapInput = {
 };
 
 /** A producer counts as blocked once a record has been pending for this long. */
-export const blockedFromMs = 250;
+export const blockedWriteThresholdMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 /**
@@ -93,7 +93,7 @@ function areWritesSlow(gap: ClientGap, clients: readonly string[], samples: read
   const producers = clients.map((name) => during.flatMap((sample) => sample.producers[name] ?? []));
   if (lengthMs < slowFromMs || producers.some((each) => each.at(-1)?.failed !== each[0]?.failed)) return false;
   const longestWaitMs = producers.flat().reduce((most, { unansweredMs = 0 }) => Math.max(most, unansweredMs), 0);
-  return longestWaitMs >= blockedFromMs && longestWaitMs < lengthMs / 2;
+  return longestWaitMs >= blockedWriteThresholdMs && longestWaitMs < lengthMs / 2;
 }
 
 function sampledGap(fromMs: number, toMs: number | null): ClientGap {
@@ -108,7 +108,7 @@ function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonl
     const { acknowledged = 0, failed = 0, unansweredMs = 0 } = producers[name] ?? {};
     // A record that is rejected immediately is never pending, but its failure still counts as an outage.
     const isRefused = failed > before.failed && acknowledged === before.acknowledged;
-    if (unansweredMs >= blockedFromMs || isRefused) {
+    if (unansweredMs >= blockedWriteThresholdMs || isRefused) {
       open ??= { fromMs: isRefused ? before.atMs : atMs - unansweredMs, untilMs: atMs };
       open.untilMs = atMs;
     } else if (open !== null && acknowledged > before.acknowledged) {
@@ -139,7 +139,7 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
 }
 
 /** Returns the names of the producers, groups or topics that appear in any sample. */
-export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: readonly DrillSample[]): string[] {
+export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', samples: readonly DrillSample[]): string[] {
   return [...new Set(samples.flatMap((sample) => Object.keys(sample[of] ?? {})))];
 }
 

@@ -1,11 +1,15 @@
 // Builds the legend of a run's timeline, and fits labels into the timeline's bars.
 
-import type { LaneMark, LaneTone, TimelineLane } from './lane-types.ts';
+import type { TimelineMarker, TimelineColor, TimelineLane } from './lane-types.ts';
 
-export type LegendEntry = { readonly shape: LaneMark['shape'] | 'bar'; readonly tone: LaneTone; readonly text: string };
+export type LegendEntry = {
+  readonly shape: TimelineMarker['shape'] | 'bar';
+  readonly tone: TimelineColor;
+  readonly text: string;
+};
 
 /** The legend text for each combination of row kind, symbol and color, in display order. */
-const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], LaneTone, string])[] = [
+const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], TimelineColor, string])[] = [
   ['steps', 'cross', 'lost', 'fault'],
   ['steps', 'disc', 'ok', 'repair'],
   ['steps', 'disc', 'accent', 'other step'],
@@ -60,7 +64,7 @@ export function buildLaneLegend(lanes: readonly TimelineLane[]): readonly Legend
  * The SVG path of each timeline symbol, centered on the origin. Distinct shapes let color-blind readers tell the
  * symbols apart.
  */
-export const markPaths: Readonly<Record<LaneMark['shape'], string>> = {
+export const timelineSymbolSvgPaths: Readonly<Record<TimelineMarker['shape'], string>> = {
   diamond: 'M0-6 6 0 0 6-6 0z',
   crown: 'M-6 4v-7l3 3 3-5 3 5 3-3v7z',
   disc: 'M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0z',

@@ -8,22 +8,22 @@ import type { JournalEvent } from '../../contract/views.ts';
 export type StateTone = 'ok' | 'degraded' | 'lost' | 'muted';
 /** Six colors that are assigned cyclically to epochs and chart lines. They do not indicate a state. */
 export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
-export type LaneTone = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
+export type TimelineColor = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
 
-export type LaneSpan = {
+export type TimelineRowSpan = {
   readonly fromMs: number;
   /** Null while the span is still open. */
   readonly toMs: number | null;
-  readonly tone: LaneTone;
+  readonly tone: TimelineColor;
   readonly text: string;
   /** The text inside the bar. It is shortened or omitted if the bar is too narrow. */
   readonly label: string;
 };
 
-export type LaneMark = {
+export type TimelineMarker = {
   readonly atMs: number;
   readonly shape: 'diamond' | 'crown' | 'disc' | 'tick' | 'cross';
-  readonly tone: LaneTone;
+  readonly tone: TimelineColor;
   readonly text: string;
 };
 
@@ -31,8 +31,8 @@ export type TimelineLane = {
   readonly id: string;
   readonly label: string;
   readonly kind: 'steps' | 'leader' | 'broker' | 'client' | 'transaction';
-  readonly spans: readonly LaneSpan[];
-  readonly marks: readonly LaneMark[];
+  readonly spans: readonly TimelineRowSpan[];
+  readonly marks: readonly TimelineMarker[];
 };
 
 export type TimedEvent = JournalEvent & { readonly atMs: number };

@@ -6,8 +6,8 @@ import {
   epochTones,
   type TimelineLane,
   type TimelineInput,
-  type LaneSpan,
-  type LaneTone,
+  type TimelineRowSpan,
+  type TimelineColor,
   type TimedEvent,
 } from './lane-types.ts';
 
@@ -70,17 +70,17 @@ function spansOf(
   terms: readonly Term[],
   absences: Absences,
   describeLeader: (leader: number) => string,
-): readonly LaneSpan[] {
+): readonly TimelineRowSpan[] {
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
     const untilMs = inOrder[index + 1]?.fromMs ?? null;
-    const tone: LaneTone = epochTones[epoch % epochTones.length] ?? 'accent';
+    const tone: TimelineColor = epochTones[epoch % epochTones.length] ?? 'accent';
     const appearance = {
       tone,
       text: `${describeLeader(leader)}, epoch ${epoch}`,
       label: `broker ${leader}, epoch ${epoch}`,
     };
-    const spans: LaneSpan[] = [];
+    const spans: TimelineRowSpan[] = [];
     let beginMs: number | null = fromMs;
     for (const absence of absences.get(leader) ?? []) {
       if (beginMs === null || absence.fromMs < beginMs || (untilMs !== null && absence.fromMs >= untilMs)) continue;

@@ -6,7 +6,7 @@ import type { StateTone } from './lane-types.ts';
 
 export const ledgerChartTitle = 'What became of each client’s records';
 
-export type LedgerBar = {
+export type RecordOutcomeBar = {
   readonly label: string;
   /**
    * One bar segment for each outcome that occurred. `share` is the segment's width as a fraction of the longest bar.
@@ -14,7 +14,7 @@ export type LedgerBar = {
   readonly parts: readonly { readonly text: string; readonly tone: StateTone; readonly share: number }[];
 };
 
-export function buildLedgerBars({ ledgers = [], producers }: DrillVerdict): readonly LedgerBar[] {
+export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict): readonly RecordOutcomeBar[] {
   const most = Math.max(1, ...ledgers.map(({ sent }) => sent));
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;

@@ -9,14 +9,14 @@ import type { DrillSample } from '../../contract/drill-views.ts';
 const windowMs = 2000;
 
 /** The used fraction of each broker's bandwidth limit, by broker id. */
-export type LinkLoads = ReadonlyMap<string, number>;
+export type BandwidthUsageByBroker = ReadonlyMap<string, number>;
 
 /**
  * Returns, for each sample, the fraction of each broker's bandwidth limit that was used in the preceding two seconds. A
  * broker is omitted until its bandwidth has been limited for that long. The fraction is capped at 1, because a response
  * that was partly sent before the window counts in full.
  */
-export function computeLinkLoads(samples: readonly DrillSample[]): readonly LinkLoads[] {
+export function computeLinkLoads(samples: readonly DrillSample[]): readonly BandwidthUsageByBroker[] {
   let first = -1;
   return samples.map(({ atMs, links = {} }) => {
     while ((samples[first + 1]?.atMs ?? Infinity) <= atMs - windowMs) first += 1;

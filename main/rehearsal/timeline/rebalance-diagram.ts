@@ -1,13 +1,13 @@
 // Lays out the timeline diagram of one rebalance: one row per member that shows when it held partitions, and the
 // periods in which partitions had no owner.
 
-import type { OwnershipSpan, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
+import type { OwnershipSpan, MemberOwnershipHistory, PartitionMove, Rebalance } from './rebalances.ts';
 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
 export type RebalanceDiagram = Edges & {
   /** The members that held partitions, joined or left during this period. */
-  readonly lanes: readonly MemberLane[];
+  readonly lanes: readonly MemberOwnershipHistory[];
   /** The periods in which partitions were unassigned, each with the number of unassigned partitions. */
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];
 };
@@ -19,7 +19,7 @@ const margin = 0.12;
 /** Lays out one rebalance. `nowMs` is used as the end of anything that is still in progress. */
 export function layOutRebalanceDiagram(
   rebalance: Rebalance,
-  lanes: readonly MemberLane[],
+  lanes: readonly MemberOwnershipHistory[],
   nowMs: number,
 ): RebalanceDiagram {
   const lost = rebalance.moves.flatMap(({ lostMs }) => (lostMs === null ? [] : [lostMs]));

@@ -59,7 +59,7 @@ export type OwnershipSpan = {
   readonly count: number;
 };
 
-export type MemberLane = {
+export type MemberOwnershipHistory = {
   readonly memberId: string;
   readonly name: string;
   readonly holdings: readonly OwnershipSpan[];
@@ -71,7 +71,7 @@ export type GroupHistory = {
   /** The group's rebalances, newest first. */
   readonly rebalances: readonly Rebalance[];
   /** Each member's partition history, sorted by member name. */
-  readonly lanes: readonly MemberLane[];
+  readonly lanes: readonly MemberOwnershipHistory[];
 };
 
 /**
@@ -113,7 +113,7 @@ type OpenRebalance = Writable<Omit<Rebalance, 'joined' | 'removed' | 'moves'>> &
   readonly removed: { memberId: string; reason: string }[];
   readonly moves: PartitionMove[];
 };
-type OpenLane = Writable<Omit<MemberLane, 'holdings' | 'name'>> & {
+type OpenLane = Writable<Omit<MemberOwnershipHistory, 'holdings' | 'name'>> & {
   readonly clientId: string;
   readonly holdings: Writable<OwnershipSpan>[];
 };

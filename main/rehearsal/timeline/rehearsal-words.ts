@@ -1,6 +1,6 @@
 // Describes the result of rehearsing an outage on a cloned cluster, for the UI, the terminal and the HTML report.
 
-import type { OutageOutcome, OutcomeListName, RehearsalResult } from '../../contract/rehearsal-result.ts';
+import type { OutageOutcome, OutageOutcomeListName, RehearsalResult } from '../../contract/rehearsal-result.ts';
 import { formatCount, formatList, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 
@@ -8,12 +8,12 @@ const carryOverText =
   'The outcomes carry over to production, because they follow from the placement and settings that were cloned. ' +
   'The timings do not: the clone runs on one machine, with short timeouts and little data.';
 
-const rowLabels: Readonly<Record<OutcomeListName, string>> = {
+const rowLabels: Readonly<Record<OutageOutcomeListName, string>> = {
   offline: 'Offline partitions',
   writesRefused: 'Writes refused',
   groupsStopped: 'Groups stopped',
 };
-const lists: readonly OutcomeListName[] = ['offline', 'writesRefused', 'groupsStopped'];
+const lists: readonly OutageOutcomeListName[] = ['offline', 'writesRefused', 'groupsStopped'];
 const namesMax = 12;
 
 export type ComparisonRow = {

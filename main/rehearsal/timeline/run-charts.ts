@@ -2,7 +2,13 @@
 
 import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '../../contract/drill-views.ts';
 import type { IncidentCauseKind } from '../../contract/incident-views.ts';
-import { blockedFromMs, findClientGaps, type ClientGapInput, gapLabel, sampledNames } from './client-gaps.ts';
+import {
+  blockedWriteThresholdMs,
+  findClientGaps,
+  type ClientGapInput,
+  gapLabel,
+  listNamesInSamples,
+} from './client-gaps.ts';
 import { formatCount } from './format.ts';
 import { computeLinkLoads } from './link-load.ts';
 
@@ -49,8 +55,8 @@ const formatLatency = (ms: number): string =>
 /** Returns the charts for which the run has data. */
 export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
   const { samples } = input;
-  const producers = sampledNames('producers', samples);
-  const groups = sampledNames('groups', samples);
+  const producers = listNamesInSamples('producers', samples);
+  const groups = listNamesInSamples('groups', samples);
   const lines = (owners: readonly string[], read: (sample: DrillSample, name: string) => number | null | undefined) =>
     owners.map((owner): RunChartLine => {
       return { label: owner, owner, isDashed: false, values: samples.map((sample) => read(sample, owner) ?? null) };
@@ -70,7 +76,7 @@ export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
   const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond);
   const latency = lines(producers, (sample, name) => sample.producers[name]?.latencyP99Ms);
   const lag = lines(groups, (sample, name) => sample.groups[name]?.lag);
-  const offsets = sampledNames('topics', samples).flatMap((topic) => offsetLines(topic, samples));
+  const offsets = listNamesInSamples('topics', samples).flatMap((topic) => offsetLines(topic, samples));
   const isSteady = (index: number): boolean => !isCatchingUp(samples, index);
   const charts = [
     createChart('writes', 'Acknowledged per second', writes, blocked, steadyLevel(writes, isSteady)),
@@ -115,14 +121,16 @@ function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) =
 
 /**
  * Whether a producer was draining its backlog at this sample: within the last `catchUpSamples` samples, the age of its
- * oldest pending record dropped by at least `blockedFromMs`.
+ * oldest pending record dropped by at least `blockedWriteThresholdMs`.
  */
 function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
   const recent = samples.slice(Math.max(0, index - catchUpSamples), index + 1);
   const fell = (read: (sample: DrillSample) => number | null | undefined, by: number): boolean =>
     recent.some((sample, at) => at > 0 && (read(recent[at - 1] ?? sample) ?? 0) - (read(sample) ?? 0) >= by);
   const { producers = {} } = samples[index] ?? {};
-  return Object.keys(producers).some((name) => fell((sample) => sample.producers[name]?.unansweredMs, blockedFromMs));
+  return Object.keys(producers).some((name) =>
+    fell((sample) => sample.producers[name]?.unansweredMs, blockedWriteThresholdMs),
+  );
 }
 
 /** The percentage of its bandwidth limit that each broker sent to the groups. Empty if no broker had a limit. */

@@ -8,10 +8,17 @@ import {
   isWaitStep,
 } from '../../contract/drill-views.ts';
 import type { ClusterView, JournalKind } from '../../contract/views.ts';
-import { findClientGaps, gapLabel, sampledNames } from './client-gaps.ts';
+import { findClientGaps, gapLabel, listNamesInSamples } from './client-gaps.ts';
 import { formatCount, formatList } from './format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
-import type { TimelineLane, TimelineInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from './lane-types.ts';
+import type {
+  TimelineLane,
+  TimelineInput,
+  TimelineMarker,
+  TimelineRowSpan,
+  TimelineColor,
+  TimedEvent,
+} from './lane-types.ts';
 import { buildLeaderLanes } from './leader-lanes.ts';
 import { buildTransactionLanes } from './transaction-lanes.ts';
 
@@ -19,8 +26,8 @@ import { buildTransactionLanes } from './transaction-lanes.ts';
 const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
 export function buildRunLanes(input: TimelineInput): readonly TimelineLane[] {
-  const producers = sampledNames('producers', input.samples);
-  const groups = sampledNames('groups', input.samples);
+  const producers = listNamesInSamples('producers', input.samples);
+  const groups = listNamesInSamples('groups', input.samples);
   const marked = [...new Set(input.marks.map((mark) => mark.client))].filter((name) => !producers.includes(name));
   const [controller, ...partitions] = buildLeaderLanes(input);
   return [
@@ -59,7 +66,7 @@ function stepsLane(steps: readonly DrillStepRecord[]): TimelineLane {
   };
 }
 
-type Downtime = { readonly tone: LaneTone; readonly text: string };
+type Downtime = { readonly tone: TimelineColor; readonly text: string };
 
 const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
   'process.killed': { tone: 'lost', text: 'killed' },
@@ -70,7 +77,7 @@ const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
 
 /** Builds a broker's timeline row. Its bars show when the broker was down, frozen or fenced, and never overlap. */
 function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
-  const spans: LaneSpan[] = [];
+  const spans: TimelineRowSpan[] = [];
   let down: Downtime | null = null;
   let isFenced = false;
   // Brokers report at different times, so events can arrive out of order.
@@ -89,7 +96,7 @@ function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane
   return { id: `broker-${id}`, label: `Broker ${id}`, kind: 'broker', spans, marks };
 }
 
-function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): LaneMark | null {
+function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): TimelineMarker | null {
   const { atMs, entry } = event;
   const text = describeJournalEvent(event);
   switch (entry.kind) {
@@ -119,7 +126,7 @@ function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): L
 }
 
 function clientLane(name: string, { marks }: TimelineInput): Omit<TimelineLane, 'spans'> {
-  const tones: Readonly<Record<ClientTimelineEvent['kind'], LaneTone>> = {
+  const tones: Readonly<Record<ClientTimelineEvent['kind'], TimelineColor>> = {
     error: 'degraded',
     failed: 'lost',
     refresh: 'muted',
@@ -156,7 +163,7 @@ function groupLane(name: string, input: TimelineInput): TimelineLane {
   return { id: `group-${name}`, label: name, kind: 'client', spans: outageSpans('reads', name, input), marks: [] };
 }
 
-function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly LaneSpan[] {
+function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineRowSpan[] {
   return findClientGaps(kind, [name], input).map((gap) => {
     const { fromMs, toMs, partitions } = gap;
     const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
@@ -167,7 +174,7 @@ function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineIn
   });
 }
 
-export function laneInputFromRun(run: DrillRunRecord): TimelineInput {
+export function timelineInputFromRun(run: DrillRunRecord): TimelineInput {
   const { steps, samples, marks, events, topics, verdict, snapshot } = run;
   const brokers = snapshot.brokers.map((broker) => broker.id).sort((one, other) => one - other);
   return {

@@ -3,7 +3,7 @@
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { isTransactionEntry, describeTransactionEvent, type TransactionEntry } from './transaction-sentences.ts';
-import type { TimelineLane, TimelineInput, LaneMark, LaneSpan } from './lane-types.ts';
+import type { TimelineLane, TimelineInput, TimelineMarker, TimelineRowSpan } from './lane-types.ts';
 
 type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionEntry };
 type Open = { fromMs: number; preparedMs: number | null; text: string };
@@ -42,7 +42,13 @@ export function addOpenTransactionSpans(
   for (const { transactionalId, fromMs } of open) {
     const lane = byId.get(laneIdOf(transactionalId)) ?? laneOf(transactionalId, []);
     if (lane.spans.some(({ toMs }) => toMs === null)) continue;
-    const span: LaneSpan = { fromMs: Math.max(0, fromMs), toMs: null, tone: 'muted', text: 'Open', label: 'open' };
+    const span: TimelineRowSpan = {
+      fromMs: Math.max(0, fromMs),
+      toMs: null,
+      tone: 'muted',
+      text: 'Open',
+      label: 'open',
+    };
     byId.set(lane.id, { ...lane, spans: [...lane.spans, span] });
   }
   return [...byId.values()];
@@ -56,8 +62,8 @@ function touches(entry: JournalEntry, topics: readonly string[]): boolean {
 }
 
 function laneOf(id: string, events: readonly Timed[]): TimelineLane {
-  const spans: LaneSpan[] = [];
-  const marks: LaneMark[] = [];
+  const spans: TimelineRowSpan[] = [];
+  const marks: TimelineMarker[] = [];
   let open: Open | null = null;
   for (const { atMs, wallMs, entry } of events) {
     const text = describeTransactionEvent(entry);

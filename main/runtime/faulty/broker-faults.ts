@@ -33,7 +33,7 @@ export type ClockFaults = readonly {
 }[];
 
 /** A `hold` fault, which intercepts the next matching request to this broker, or the response to that request. */
-export type BrokerMessageHold = {
+export type BrokerHoldFault = {
   readonly holdId: string;
   /** The broker or clients whose requests the fault matches. */
   readonly peer: FaultPeer;
@@ -69,7 +69,7 @@ export type BrokerErrorFault = {
 
 export type BrokerFaults = {
   readonly links: readonly LinkFaults[];
-  readonly holds: readonly BrokerMessageHold[];
+  readonly holds: readonly BrokerHoldFault[];
   readonly errors: readonly BrokerErrorFault[];
   readonly disk: DiskFaults;
   readonly clock: ClockFaults;
@@ -78,7 +78,7 @@ export type BrokerFaults = {
 /** The ports of the other brokers, which identify the peer of an outgoing connection. */
 export type PeerBrokerPorts = readonly { readonly brokerId: number; readonly ports: readonly number[] }[];
 
-export const noFaults: BrokerFaults = {
+export const noBrokerFaults: BrokerFaults = {
   links: [],
   holds: [],
   errors: [],

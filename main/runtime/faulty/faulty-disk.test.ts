@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeDisk } from '../node/node-disk.ts';
 import { seededRandom } from '../simulated/seeded-random.ts';
-import { noFaults, type DiskFaults } from './broker-faults.ts';
+import { noBrokerFaults, type DiskFaults } from './broker-faults.ts';
 import { FaultyDisk } from './faulty-disk.ts';
 
 let directory = '';
@@ -29,7 +29,7 @@ const text = (name: string): string | null => {
   }
 };
 const bytes = (value: string): Buffer => Buffer.from(value, 'latin1');
-const setFaults = (change: Partial<DiskFaults>): void => disk.apply({ ...noFaults.disk, ...change });
+const setFaults = (change: Partial<DiskFaults>): void => disk.apply({ ...noBrokerFaults.disk, ...change });
 const code = (value: string): unknown => expect.objectContaining({ name: 'DiskError', code: value });
 
 function writeParts(name: string, ...parts: readonly (string | 'sync')[]): void {

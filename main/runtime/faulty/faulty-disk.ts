@@ -5,7 +5,7 @@ import type { DiskOperation } from '../../core/faults.ts';
 import type { Clock, Disk, File, OpenMode, Random } from '../runtime.ts';
 import { pause } from '../pause.ts';
 import { DiskError } from '../runtime.ts';
-import { noFaults, type DiskFaults } from './broker-faults.ts';
+import { noBrokerFaults, type DiskFaults } from './broker-faults.ts';
 import { FaultyFile, type FaultyFileDependencies } from './faulty-file.ts';
 import { NewDirectoryCache } from './new-directory.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
@@ -33,7 +33,7 @@ export class FaultyDisk implements Disk {
   readonly #directoryChanges = new UnsyncedDirectoryChanges();
   readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FaultyFileDependencies;
-  #faults: DiskFaults = noFaults.disk;
+  #faults: DiskFaults = noBrokerFaults.disk;
   #hasFaults = false;
   #usedBytes = 0;
   #hasLostPower = false;
@@ -59,7 +59,7 @@ export class FaultyDisk implements Disk {
   apply(faults: DiskFaults): void {
     if (faults.freeBytes !== this.#faults.freeBytes) this.#usedBytes = 0;
     this.#faults = faults;
-    this.#hasFaults = JSON.stringify(faults) !== JSON.stringify(noFaults.disk);
+    this.#hasFaults = JSON.stringify(faults) !== JSON.stringify(noBrokerFaults.disk);
   }
 
   /**

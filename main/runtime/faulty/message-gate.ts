@@ -3,7 +3,7 @@
 
 import type { MessagePart } from '../../core/faults.ts';
 import { faultPeerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
-import type { BrokerMessageHold } from './broker-faults.ts';
+import type { BrokerHoldFault } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
 export type InterceptedMessage = {
@@ -33,7 +33,7 @@ export type HeldMessageControls = { release(): void; drop(): void };
 
 export class MessageInterceptor {
   readonly #options: MessageInterceptorOptions;
-  #holdFaults: readonly BrokerMessageHold[] = [];
+  #holdFaults: readonly BrokerHoldFault[] = [];
   readonly #holders = new Map<string, HeldMessageControls>();
   #isWaiting = false;
 
@@ -47,7 +47,7 @@ export class MessageInterceptor {
   }
 
   /** Replaces the set of active `hold` faults, and releases the messages that the removed faults had intercepted. */
-  apply(wanted: readonly BrokerMessageHold[]): void {
+  apply(wanted: readonly BrokerHoldFault[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
     this.#change(wanted);
@@ -95,7 +95,7 @@ export class MessageInterceptor {
     this.#options.onSenderClosed(holdId);
   }
 
-  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerMessageHold | null {
+  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerHoldFault | null {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
@@ -110,7 +110,7 @@ export class MessageInterceptor {
     return found ?? null;
   }
 
-  #change(wanted: readonly BrokerMessageHold[]): void {
+  #change(wanted: readonly BrokerHoldFault[]): void {
     this.#holdFaults = wanted;
     this.#isWaiting = wanted.some(({ holdId }) => !this.#holders.has(holdId));
   }

@@ -12,7 +12,7 @@ import {
   guardPathFromLockContent,
   liveLockHolderPid,
   lockContentForThisProcess,
-  type LockHolderChecks,
+  type LockHolderLivenessChecks,
 } from './lock-holder.ts';
 import { cachedProcessStartMs, processStartMs } from './process-table.ts';
 
@@ -41,19 +41,19 @@ export function readLockHolderPid(path: string): number | null {
 }
 
 /** The system operations that tests replace. */
-export type LockOperations = LockHolderChecks & {
+export type LockFileSystemCalls = LockHolderLivenessChecks & {
   readonly link: (from: string, to: string) => void;
   readonly wait: (ms: number) => void;
 };
 
-const systemOperations: LockOperations = {
+const systemOperations: LockFileSystemCalls = {
   link: linkSync,
   wait: blockProcess,
   guards: systemGuardFileLocks,
   startedMs: processStartMs,
 };
 
-export function acquireLockFile(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
+export function acquireLockFile(path: string, replaced: Partial<LockFileSystemCalls> = {}): { release(): void } {
   const operations = { ...systemOperations, ...replaced };
   const temporaryPath = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
@@ -87,7 +87,7 @@ function remove(path: string): void {
   retryWhileInUse(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(temporaryPath: string, path: string, operations: LockOperations): boolean {
+function linkIfFree(temporaryPath: string, path: string, operations: LockFileSystemCalls): boolean {
   try {
     linkOrCopy(temporaryPath, path, operations);
     return true;
@@ -101,7 +101,7 @@ function linkIfFree(temporaryPath: string, path: string, operations: LockOperati
  * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
  * hard links, and each platform reports that with a different error.
  */
-function linkOrCopy(temporaryPath: string, path: string, operations: LockOperations): void {
+function linkOrCopy(temporaryPath: string, path: string, operations: LockFileSystemCalls): void {
   try {
     operations.link(temporaryPath, path);
   } catch (error) {
@@ -110,7 +110,7 @@ function linkOrCopy(temporaryPath: string, path: string, operations: LockOperati
   }
 }
 
-function readOnceFilled(path: string, operations: LockOperations): string | null {
+function readOnceFilled(path: string, operations: LockFileSystemCalls): string | null {
   const content = readIfPresent(path);
   if (content !== '') return content;
   operations.wait(emptyLockWaitMs);
@@ -118,7 +118,7 @@ function readOnceFilled(path: string, operations: LockOperations): string | null
 }
 
 /** Removes the lock if its holder is dead. Throws a 'busy' DiskError if the holder is alive. */
-function removeIfStale(path: string, operations: LockOperations): void {
+function removeIfStale(path: string, operations: LockFileSystemCalls): void {
   const content = readOnceFilled(path, operations);
   if (content === null) return;
   const pid = liveLockHolderPid(content, path, operations);

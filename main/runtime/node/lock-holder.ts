@@ -19,7 +19,7 @@ import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './pr
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
 
-export type LockHolderChecks = {
+export type LockHolderLivenessChecks = {
   readonly guards: GuardFileLocks;
   /** The wall-clock start time of a running process, or null if the system does not report it. */
   readonly startedMs: (pid: number) => number | null;
@@ -45,7 +45,7 @@ export function guardPathFromLockContent(content: string, lockPath: string): str
  * Returns the pid of the process that holds the lock, or null if the lock is stale. If it is unclear whether the holder
  * is alive, it is assumed to be.
  */
-export function liveLockHolderPid(content: string, path: string, checks: LockHolderChecks): number | null {
+export function liveLockHolderPid(content: string, path: string, checks: LockHolderLivenessChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);
   if (!Number.isSafeInteger(pid) || pid <= 0 || !isProcessRunning(pid)) return null;
@@ -66,7 +66,7 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
 }
 
 /** Whether the pid appears to have been reused, judging by when the process that now has this pid started. */
-function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderChecks): boolean {
+function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderLivenessChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
   const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);
   if (ticksNow !== null) return ticksNow !== start;

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
-import { ProgramGuardian, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
+import { ProgramWatchdog, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
 import { buildWindowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 
@@ -22,7 +22,7 @@ const shutdownWaitMs = 30_000;
 const shutdownPollMs = 50;
 
 export function nodePrograms(): Programs {
-  const guardian = new ProgramGuardian();
+  const guardian = new ProgramWatchdog();
   return {
     canFreeze: supportsSigstop,
     start: (command) => {

@@ -69,7 +69,7 @@ export type ProgramProcessTree = {
   release(): void;
 };
 
-export class ProgramGuardian {
+export class ProgramWatchdog {
   /**
    * The name of the environment variable that identifies a program's processes. The name is random, so that when one
    * Highwater process runs inside another, it adds a second variable instead of overwriting the first.

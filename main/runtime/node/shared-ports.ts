@@ -9,12 +9,12 @@ import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
 
 /** The system checks that tests can replace. */
-export type PortChecks = {
+export type PortConflictChecks = {
   readonly platform: NodeJS.Platform;
   readonly isBound: (address: string, port: number) => Promise<boolean>;
 };
 
-const systemChecks: PortChecks = { platform: process.platform, isBound: isAddressBound };
+const systemChecks: PortConflictChecks = { platform: process.platform, isBound: isAddressBound };
 
 /**
  * Throws an 'address-in-use' NetworkError if another program holds the port on a wildcard or loopback address. Call it

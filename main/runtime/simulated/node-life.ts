@@ -10,7 +10,7 @@ import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
  * Thrown when a stopped node's code tries to continue, for example by using the disk. The simulator's event loop
  * catches and ignores it.
  */
-export class NodeStopped extends Error {
+export class NodeStoppedError extends Error {
   override readonly name = 'NodeStopped';
 }
 
@@ -83,7 +83,7 @@ export class NodeIncarnation implements EventOwner {
   }
 
   requireAlive(): void {
-    if (!this.#isAlive) throw new NodeStopped(`node ${this.nodeId} is not running any more`);
+    if (!this.#isAlive) throw new NodeStoppedError(`node ${this.nodeId} is not running any more`);
   }
 
   requireAliveNetwork(): void {

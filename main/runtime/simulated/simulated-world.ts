@@ -1,7 +1,7 @@
 // A deterministic simulation of many nodes in one process, driven by a seed and a virtual clock. Only the scheduler
 // starts work: it runs one event, lets all microtasks finish, and then takes the next.
 
-import { NodeIncarnation, NodeStopped } from './node-life.ts';
+import { NodeIncarnation, NodeStoppedError } from './node-life.ts';
 import { EventQueue } from './event-queue.ts';
 import type { LinkDelay } from './simulated-network.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
@@ -91,7 +91,7 @@ export class SimulatedWorld {
       network: this.network.networkFor(life),
       fatal: (error) => {
         this.#fail(life, error);
-        throw new NodeStopped(`node ${nodeId} terminated after a fatal error`);
+        throw new NodeStoppedError(`node ${nodeId} terminated after a fatal error`);
       },
       usage: () => ({ residentBytes: 0, cpuMs: 0, longestTurnMs: 0 }),
       heapBytesMax: Infinity,
@@ -266,7 +266,7 @@ export class SimulatedWorld {
     try {
       action();
     } catch (error) {
-      if (error instanceof NodeStopped) return;
+      if (error instanceof NodeStoppedError) return;
       if (!(owner instanceof NodeIncarnation)) throw error;
       this.#fail(owner, error);
     }

@@ -6,7 +6,7 @@ import { readLoginModule, type LoginModule } from './login-module.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { readCertificates, type ConfiguredCertificates } from './read-certificates.ts';
 import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
-import { selectConnectionSettings, type SelectedSettings } from './read-settings.ts';
+import { selectConnectionSettings, type SelectedConnectionSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
   /** The bootstrap servers as a comma-separated list, or null if they are missing or only a placeholder. */
@@ -111,7 +111,7 @@ function findName<Name extends string>(names: readonly Name[], given: string | n
 }
 
 class ConfigReader {
-  readonly #selected: SelectedSettings;
+  readonly #selected: SelectedConnectionSettings;
   readonly #module: LoginModule | null;
   /** The names of the settings that were read. `#usage` derives the unused settings from them. */
   readonly #usedNames = new Set<string>();
@@ -119,7 +119,7 @@ class ConfigReader {
   readonly #unsupported: string[] = [];
   readonly #placeholders = new Set<string>();
 
-  constructor(selected: SelectedSettings) {
+  constructor(selected: SelectedConnectionSettings) {
     this.#selected = selected;
     const jaas = this.#raw('sasl.jaas.config') ?? '';
     this.#module = readLoginModule(jaas);

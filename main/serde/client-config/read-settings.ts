@@ -6,7 +6,7 @@ import { parseConfigDocuments } from './parse-documents.ts';
 import { defaultProfile, entriesByProfile } from './profiles.ts';
 import { isGenericPathWord } from './setting-names.ts';
 
-export type SelectedSettings = Pick<ConfiguredConnection, 'settings'> & {
+export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> & {
   /** Every entry of the selected profile, including those that have nothing to do with Kafka. */
   readonly entries: readonly ConfigEntry[];
   /** The selected profile, or null if the file has only one connection and it belongs to no profile. */
@@ -26,7 +26,7 @@ const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'templ
  * Returns the connection settings of the given profile, or null if the text has none. Throws ClientConfigError if the
  * text is malformed or `profile` does not exist. It also throws if there are several profiles and `profile` is omitted.
  */
-export function selectConnectionSettings(text: string, profile?: string): SelectedSettings | null {
+export function selectConnectionSettings(text: string, profile?: string): SelectedConnectionSettings | null {
   // Do not parse text without any Kafka-related keyword. Otherwise a file that holds only a password could be reported
   // as malformed.
   if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;

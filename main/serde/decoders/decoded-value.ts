@@ -1,7 +1,7 @@
 // Converts a value read from a binary format to the `DecodeResult` form that the message list and filters use. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
-import { SchemaProblem } from '../schemas/byte-reader.ts';
+import { SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { printDecodedValue } from '../schemas/value-json.ts';
 import type { DecodeResult } from './decoders.ts';
@@ -25,7 +25,7 @@ export function decodeOrFallBackToHex(
   try {
     return new LazyDecoded(read());
   } catch (error) {
-    if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
+    if (!(error instanceof SchemaDecodeError || error instanceof InvalidSchema)) throw error;
     const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;
     return { text: encodeHex(bytes), kind: 'hex', problem };
   }

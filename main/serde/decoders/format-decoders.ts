@@ -3,7 +3,7 @@
 
 import { encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
-import { SchemaProblem } from '../schemas/byte-reader.ts';
+import { SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { decodeOrFallBackToHex } from './decoded-value.ts';
 import { decodeAs, type DecodeResult } from './decoders.ts';
 import { readCbor } from './formats/cbor.ts';
@@ -56,7 +56,7 @@ export function decodeGlue(bytes: Uint8Array): DecodeResult {
     if (json.problem === null) return { ...json, note };
     return { text: encodeHex(bytes), kind: 'hex', problem: `it needs ${note}. Paste that schema to decode it` };
   } catch (error) {
-    if (!(error instanceof SchemaProblem)) throw error;
+    if (!(error instanceof SchemaDecodeError)) throw error;
     return { text: encodeHex(bytes), kind: 'hex', problem: error.message };
   }
 }
@@ -113,7 +113,7 @@ function plainKey(bytes: Uint8Array): DecodeResult | null {
 
 function readWindowedKey(bytes: Uint8Array, kind: WindowKind): unknown {
   const split = splitWindowedKey(bytes, kind);
-  if (split === null) throw new SchemaProblem('not a windowed key: it does not end with the times of a window');
+  if (split === null) throw new SchemaDecodeError('not a windowed key: it does not end with the times of a window');
   return windowedValue(split, decodeAs(split.key, 'auto'));
 }
 
@@ -125,7 +125,7 @@ function windowedValue({ window }: WindowedKey, { value, kind, text }: DecodeRes
 
 function jsonOf(bytes: Uint8Array): Json {
   const text = decodeUtf8(bytes);
-  if (text === null) throw new SchemaProblem('not UTF-8 text');
+  if (text === null) throw new SchemaDecodeError('not UTF-8 text');
   return parsed(text);
 }
 
@@ -134,6 +134,6 @@ function parsed(text: string): Json {
     return parseJson(text);
   } catch (error) {
     if (!(error instanceof JsonProblem)) throw error;
-    throw new SchemaProblem(`not JSON: ${error.message}`, { cause: error });
+    throw new SchemaDecodeError(`not JSON: ${error.message}`, { cause: error });
   }
 }

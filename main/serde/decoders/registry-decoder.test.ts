@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeWithSchemaLookup, type RegisteredSchema, type SchemaLookup } from './registry-decoder.ts';
+import { decodeWithSchemaLookup, type RegisteredSchema, type SchemaLookupResult } from './registry-decoder.ts';
 import { findSchemaHeader, type RecordPart, schemaReferenceOf } from './schema-reference.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
@@ -38,7 +38,7 @@ function read(
   const reference = schemaReferenceOf(bytes, header);
   const id = reference === guid ? 2 : Number(reference);
   const found = schemas.get(id);
-  const lookup: SchemaLookup = found
+  const lookup: SchemaLookupResult = found
     ? { status: 'found', schema: { ...found, id } }
     : { status: missing, reason: 'it is missing' };
   return decodeWithSchemaLookup({ topic, part, bytes, header }, lookup);

@@ -15,7 +15,7 @@ export type RegisteredSchema = {
   readonly version: number;
 };
 
-export type SchemaLookup =
+export type SchemaLookupResult =
   | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
   /**
    * `unknown`: the registry has no such schema. `failed`: the lookup failed, so the schema may still exist.
@@ -45,7 +45,7 @@ const compiledMax = 200;
  * and marked as a guess, if the cluster has no registry. The same applies to a key whose apparent schema is unknown or
  * appears to be meant for other data.
  */
-export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
+export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookupResult): DecodeResult {
   const { part, bytes, header } = framed;
   const mayBeLong = bytes.length === longBytes && header === null;
   if (lookup.status !== 'found') {
@@ -72,7 +72,7 @@ export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaL
 }
 
 /** Whether a key that resembles Confluent's framing is more likely an 8-byte integer. */
-export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
+export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookupResult): boolean {
   const { part, bytes, header } = framed;
   if (part !== 'key' || bytes.length !== longBytes || header !== null) return false;
   return decodeWithSchemaLookup(framed, lookup).kind === 'int64';

@@ -14,7 +14,7 @@ import {
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createAvroReader, createBranchNamingAvroReader } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
-import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
+import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
@@ -170,7 +170,7 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
     } catch (framed) {
       // Do not retry a registry schema without framing. The schema was found through the id in the framing, so the
       // framing is real.
-      if (!(framed instanceof SchemaProblem) || isMainFirst === true) throw framed;
+      if (!(framed instanceof SchemaDecodeError) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
       } catch {
@@ -202,7 +202,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     // Message indexes that match no message type are an error only for a registry schema. A pasted schema may order its
     // messages differently from the producer's schema.
     if (messageIndexes !== null && named === null && schema.isMainFirst === true) {
-      throw new SchemaProblem(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
+      throw new SchemaDecodeError(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
     }
     const message = types.find(schema.message ?? named);
     return {
@@ -242,7 +242,7 @@ export function parseProtobufFraming(
     if (first >= lowestTag && nameAt(messageIndexes) === null) return withoutIndexes;
     return { from: reader.at, messageIndexes: count === 0 ? [0] : messageIndexes };
   } catch (error) {
-    if (error instanceof SchemaProblem && first >= lowestTag) return withoutIndexes;
+    if (error instanceof SchemaDecodeError && first >= lowestTag) return withoutIndexes;
     throw error;
   }
 }

@@ -3,7 +3,7 @@
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { wrapInBranchNameIfNeeded } from '../schemas/avro/chosen-branch.ts';
-import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
@@ -25,7 +25,7 @@ export function generateAvroValue(
   const resolved = resolveType(type);
   const inner = (item: AvroType, itemName: string): Json =>
     generateAvroValue(item, values, budget, itemName, depth + 1);
-  const logical: LogicalType | null = isVariableDecimal(resolved)
+  const logical: LogicalType | null = isVariableScaleDecimal(resolved)
     ? { kind: 'decimal', precision: 0, scale: 2 }
     : logicalTypeOf(resolved);
   budget.spendBytes(

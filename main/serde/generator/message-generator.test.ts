@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { KeySkew } from './key-skews.ts';
-import { createMessageGenerator, type MessagePlan } from './message-generator.ts';
+import { createMessageGenerator, type MessageGenerationPlan } from './message-generator.ts';
 
 const schema = {
   kind: 'AVRO' as const,
@@ -15,7 +15,7 @@ const schema = {
     ],
   }),
 };
-const plan: MessagePlan = {
+const plan: MessageGenerationPlan = {
   value: { kind: 'schema', schema, message: null },
   key: { kind: 'field', field: 'customerId' },
   keyCount: 100,

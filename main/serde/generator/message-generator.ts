@@ -12,7 +12,7 @@ import { fillTemplate } from './text-template.ts';
 import { createValueGenerator } from './value-generator.ts';
 
 /** How to generate a key or value: from a schema, or from a template with placeholders. */
-export type KeyOrValuePlan =
+export type KeyOrValueGenerationPlan =
   | {
       readonly kind: 'schema';
       /** If the schema has no id, messages are written without framing. */
@@ -21,14 +21,16 @@ export type KeyOrValuePlan =
     }
   | { readonly kind: 'template'; readonly template: string };
 
-export type MessagePlan = {
-  readonly value: KeyOrValuePlan;
+export type MessageGenerationPlan = {
+  readonly value: KeyOrValueGenerationPlan;
   /**
    * How to generate the key. The kind `field` copies it from a field of the value, `number` generates key-1, key-2 and
    * so on, and `none` gives null keys.
    */
   readonly key:
-    KeyOrValuePlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
+    | KeyOrValueGenerationPlan
+    | { readonly kind: 'field'; readonly field: string }
+    | { readonly kind: 'number' | 'none' };
   readonly keyCount: number;
   readonly skew: KeySkew;
   readonly seed: string;
@@ -53,7 +55,7 @@ type MakePart = (
  * ValueProblem.
  */
 export function createMessageGenerator(
-  plan: MessagePlan,
+  plan: MessageGenerationPlan,
   randomOf: (...words: (string | number)[]) => RandomSource,
 ): (index: number) => GeneratedMessage {
   const { key, seed } = plan;
@@ -112,7 +114,7 @@ function requireField(field: string, values: readonly Json[]): void {
   throw new InvalidSchema(`the values have no field "${field}" for the key; ${availableFields}`);
 }
 
-function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
+function partMaker(plan: KeyOrValueGenerationPlan, name = ''): MakePart {
   if (plan.kind === 'template') {
     return (random, key) => ({
       value: fillTemplate(plan.template, random, key),
@@ -131,7 +133,7 @@ function plainKey(number: number): ReturnType<MakePart> {
   return { value: `key-${number + 1}`, bytes: (value) => encodeUtf8(textOf(value)) };
 }
 
-function keyNumber({ keyCount, skew }: MessagePlan, random: RandomSource): number {
+function keyNumber({ keyCount, skew }: MessageGenerationPlan, random: RandomSource): number {
   const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeyCountBySkew[skew]);
   return random.next() < (hot === 0 ? 0 : hotKeyTrafficShare) ? random.below(hot) : random.below(keyCount);
 }

@@ -4,7 +4,7 @@ import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { findConnectTextConverter, type ConnectTextConverter } from '../schemas/protobuf/connect-types.ts';
-import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
+import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../schemas/protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
 import { singularizeName } from './avro-values.ts';
 import type { FieldValueGenerator } from './field-values.ts';
@@ -53,7 +53,7 @@ function fieldValue(field: MessageField, values: FieldValueGenerator, budget: Si
   return Array.from({ length: 1 + values.random.below(3) }, () => one(singularizeName(name)));
 }
 
-function plainValue(type: Exclude<ValueType, MessageType>, values: FieldValueGenerator, name: string): Json {
+function plainValue(type: Exclude<ProtoFieldValueType, MessageType>, values: FieldValueGenerator, name: string): Json {
   if (type.kind === 'scalar') return scalarValue(type.name, values, name);
   // Skip enum value 0, which by convention means "unspecified".
   const names = [...type.names].filter(([number]) => number !== 0).map(([, each]) => each);

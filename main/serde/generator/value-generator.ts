@@ -7,7 +7,7 @@ import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.
 import { createJsonSchemaValidator } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { parseProtoMessageTypes, type WriterSchema } from '../schemas/message-writer.ts';
-import { ValueProblem } from '../schemas/value-problem.ts';
+import { SchemaValueError } from '../schemas/value-problem.ts';
 import { generateAvroValue } from './avro-values.ts';
 import { FieldValueGenerator, type RandomSource } from './field-values.ts';
 import { JsonValueGenerator } from './json-values.ts';
@@ -62,14 +62,14 @@ export function createValueGenerator(schema: WriterSchema, message: string | nul
 }
 
 function checked(make: (attempt: number) => Json, check: (value: Json) => void): Json {
-  let problem: ValueProblem | null = null;
+  let problem: SchemaValueError | null = null;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const value = make(attempt);
     try {
       check(value);
       return value;
     } catch (error) {
-      if (!(error instanceof ValueProblem)) throw error;
+      if (!(error instanceof SchemaValueError)) throw error;
       problem = error;
     }
   }

@@ -7,7 +7,7 @@ import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createAvroSequenceReader } from '../schemas/avro/avro-reader.ts';
 import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
-import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
+import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { parseHexText } from '../schemas/byte-text.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { printDecodedValue, type DecodedObject } from '../schemas/value-json.ts';
@@ -73,7 +73,8 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
     }
     yield encodeUtf8(text);
   } catch (cause) {
-    if (cause instanceof SchemaProblem) throw new UnreadableFile(damaged(`${location}, ${cause.message}`), { cause });
+    if (cause instanceof SchemaDecodeError)
+      throw new UnreadableFile(damaged(`${location}, ${cause.message}`), { cause });
     if (!(cause instanceof InvalidSchema)) throw cause;
     throw new UnreadableFile(`The schema of this Avro file cannot be used: ${cause.message}`, { cause });
   }

@@ -8,7 +8,7 @@ import { rejectBinaryFile, binaryCheckSampleBytes, hasMagicBytes, UnreadableFile
 
 export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
 
-export type FileContents = {
+export type OpenedImportFile = {
   readonly packaging: FileContainerFlags;
   readonly bytes: ByteQueue;
   /** Returns how many bytes of the original, possibly compressed, file have been read. */
@@ -26,7 +26,7 @@ const damagedGzip =
   'This gzip file is damaged, incomplete, or made of several gzip files. Decompress it first and import the result.';
 
 /** Opens a file as a stream of text bytes. Both this function and reading from the stream can throw UnreadableFile. */
-export async function openFileContents(blob: Blob): Promise<FileContents> {
+export async function openFileContents(blob: Blob): Promise<OpenedImportFile> {
   let readBytes = 0;
   async function* slices(): AsyncGenerator<Uint8Array> {
     while (readBytes < blob.size) {

@@ -2,7 +2,7 @@
 // A table's first line is treated as a header only if there is evidence for that. In ambiguous cases, the user decides.
 // Pure.
 
-import { isExportHeader } from '../records/record-text.ts';
+import { isExportCsvHeader } from '../records/record-text.ts';
 import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';
 import { detectLineEnd, LineReader, emptyCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 import {
@@ -10,7 +10,7 @@ import {
   TableLineReader,
   TableRowReader,
   type TableLine,
-  type TableShape,
+  type CsvTableLayout,
 } from './table-rows.ts';
 
 export type ImportFormat =
@@ -25,7 +25,7 @@ export type ImportFormatKind = ImportFormat['kind'];
 
 export type FileLayout = {
   readonly lineEnd: LineEnd;
-  readonly table: TableShape;
+  readonly table: CsvTableLayout;
   /** Whether the table is a CSV file exported by Highwater, whose cells must be unescaped. */
   readonly isExport: boolean;
 };
@@ -115,7 +115,7 @@ export function detectLayout(form: ImportFormat, beginning: string): FileLayout 
     hasHead,
     isSpaced: following.length > 0 && following.every((cell) => cell === null || cell.startsWith(' ')),
   };
-  return { lineEnd, table, isExport: isExportHeader(columns) };
+  return { lineEnd, table, isExport: isExportCsvHeader(columns) };
 }
 
 export function createRowReader(form: ImportFormat, layout: FileLayout): RowReader {

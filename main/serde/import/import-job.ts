@@ -22,7 +22,7 @@ export type PreviewRecord = {
 };
 
 /** Statistics that are updated while a file is scanned. */
-export type ScanCounts = {
+export type ImportScanStatistics = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
@@ -37,7 +37,7 @@ export type ScanCounts = {
  * The results of scanning an import file so far. Successive results share the same `view` and `shown` objects while
  * those are unchanged, so they can be compared by identity.
  */
-export type ScanResult = ScanCounts & {
+export type ImportScanResult = ImportScanStatistics & {
   readonly view: InspectedFile;
   /** The rows to preview: the file's first rows, followed by some of the later invalid ones. */
   readonly shown: readonly PreviewRecord[];
@@ -48,7 +48,7 @@ const shownProblems = 500;
 const shownCharacters = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
-export async function* scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ScanResult> {
+export async function* scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ImportScanResult> {
   let view = await inspectFile(source, choices);
   for (;;) {
     try {
@@ -62,7 +62,7 @@ export async function* scanFile(source: ImportSource, choices: FileImportChoices
   }
 }
 
-async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator<ScanResult> {
+async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator<ImportScanResult> {
   let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;

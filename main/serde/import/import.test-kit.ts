@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { formatIsoTime } from '../../core/iso-time.ts';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
-import { scanFile, readBatches, type ScanResult } from './import-job.ts';
+import { scanFile, readBatches, type ImportScanResult } from './import-job.ts';
 import type { FileImportChoices, ImportSource } from './read-file.ts';
 
 export type ImportedTextRecord = {
@@ -14,8 +14,8 @@ export type ImportedTextRecord = {
   at?: string;
 };
 
-export async function scanToEnd(source: ImportSource, choices: FileImportChoices = {}): Promise<ScanResult> {
-  let last: ScanResult | null = null;
+export async function scanToEnd(source: ImportSource, choices: FileImportChoices = {}): Promise<ImportScanResult> {
+  let last: ImportScanResult | null = null;
   for await (const each of scanFile(source, choices)) last = each;
   if (last === null) throw new Error('nothing was found');
   return last;

@@ -130,7 +130,7 @@ export function normalizeColumnNames(head: readonly (string | null)[]): readonly
   return names;
 }
 
-export type TableShape = {
+export type CsvTableLayout = {
   readonly columns: readonly string[];
   /** Whether the first line is Excel's `sep=;` directive. */
   readonly hasSeparatorLine: boolean;
@@ -147,10 +147,10 @@ export type TableShape = {
  */
 export class TableRowReader implements RowReader {
   readonly #reader: TableLineReader;
-  readonly #shape: TableShape;
+  readonly #shape: CsvTableLayout;
   #seen = 0;
 
-  constructor(separator: string, lineEnd: LineEnd, shape: TableShape) {
+  constructor(separator: string, lineEnd: LineEnd, shape: CsvTableLayout) {
     this.#reader = new TableLineReader(separator, lineEnd, shape.isSpaced);
     this.#shape = shape;
   }

@@ -2,8 +2,8 @@
 // fields keep their values and unions keep their branch. Pure.
 
 import { encodeUtf8, formatUuid } from '../../core/bytes.ts';
-import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
-import { isVariableDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
+import { resolveType, type AvroCollectionType, type AvroType, type AvroFixedType } from '../schemas/avro/avro-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
 import { parseHexText } from '../schemas/byte-text.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
@@ -11,7 +11,7 @@ import { encodeTwosComplement, encodeFixedTwosComplement, decodeTwosComplement }
 import type { MaskPathCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
 import { maskText, maskUuid } from './text-masks.ts';
-import type { ValueMasks } from './value-masks.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 const depthMax = 400;
 const itemsMax = 1_000_000;
@@ -20,20 +20,20 @@ const itemsMax = 1_000_000;
  * Masks an Avro payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not match
  * the schema.
  */
-export function maskAvro(masks: ValueMasks, type: AvroType, payload: Uint8Array, cursor: MaskPathCursor): Uint8Array {
+export function maskAvro(masks: ScalarMasker, type: AvroType, payload: Uint8Array, cursor: MaskPathCursor): Uint8Array {
   // If the whole schema is `bytes`, Confluent's serializers write the payload without Avro's length prefix.
   if (type.kind === 'bytes') return maskAvroBytes(masks, type, payload, cursor);
   return new AvroMasker(masks, payload).run(type, cursor);
 }
 
 class AvroMasker {
-  readonly #masks: ValueMasks;
+  readonly #masks: ScalarMasker;
   readonly #payload: Uint8Array;
   readonly #reader: ByteReader;
   readonly #out = new ByteWriter();
   #items = 0;
 
-  constructor(masks: ValueMasks, payload: Uint8Array) {
+  constructor(masks: ScalarMasker, payload: Uint8Array) {
     this.#masks = masks;
     this.#payload = payload;
     this.#reader = new ByteReader(payload);
@@ -55,7 +55,7 @@ class AvroMasker {
       case 'null':
         return;
       case 'record':
-        if (isVariableDecimal(type) && field.masks) {
+        if (isVariableScaleDecimal(type) && field.masks) {
           out.zigzag(reader.long('a scale'));
           return this.#writeBytes(encodeTwosComplement(masks.integer(decodeTwosComplement(this.#readBytes()))));
         }
@@ -143,7 +143,7 @@ class AvroMasker {
     return maskString(this.#masks, text, field);
   }
 
-  #maskFixed(type: FixedType, bytes: Uint8Array): Uint8Array {
+  #maskFixed(type: AvroFixedType, bytes: Uint8Array): Uint8Array {
     const logical = logicalTypeOf(type);
     if (logical?.kind === 'uuid') {
       const uuid = formatUuid(bytes);
@@ -166,7 +166,7 @@ class AvroMasker {
   }
 }
 
-function maskAvroBytes(masks: ValueMasks, type: AvroType, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
+function maskAvroBytes(masks: ScalarMasker, type: AvroType, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
   if (field.isUntouched) return bytes;
   if (logicalTypeOf(type)?.kind !== 'decimal') return maskBytes(masks, bytes, field);
   return field.masks ? encodeTwosComplement(masks.integer(decodeTwosComplement(bytes))) : bytes;

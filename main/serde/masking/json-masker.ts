@@ -7,8 +7,8 @@ import { endOfString } from '../json/json-extent.ts';
 import type { MaskPathCursor } from './field-cursor.ts';
 import { looksPersonal } from './personal-fields.ts';
 import { maskText } from './text-masks.ts';
-import { Unmaskable } from './unmaskable.ts';
-import type { ValueMasks } from './value-masks.ts';
+import { UnmaskableRecordError } from './unmaskable.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 /** The rules of a JSON Schema for one position in a document. */
 export type JsonConstraints = {
@@ -23,7 +23,7 @@ const space = /[ \t\r\n]*/y;
 const unquotedScalar = /[^,\]} \t\r\n]+/y;
 
 /** Masks the selected fields in a JSON text, which must be valid. */
-export function maskJson(masks: ValueMasks, text: string, cursor: MaskPathCursor, schema?: JsonConstraints): string {
+export function maskJson(masks: ScalarMasker, text: string, cursor: MaskPathCursor, schema?: JsonConstraints): string {
   let [at, copiedTo, result] = [0, 0, ''];
   const skip = (pattern: RegExp): void => {
     pattern.lastIndex = at;
@@ -50,7 +50,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: MaskPathCursor
     visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
   };
   const visit = (field: MaskPathCursor, constraints: JsonConstraints | undefined, depth: number): void => {
-    if (depth > depthMax) throw new Unmaskable('is nested too deeply');
+    if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');
     skip(space);
     const opening = text[at];
     if (opening !== '{' && opening !== '[') {
@@ -73,7 +73,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: MaskPathCursor
   return result + text.slice(copiedTo);
 }
 
-function maskField(masks: ValueMasks, scalar: string, field: MaskPathCursor, constraints?: JsonConstraints): string {
+function maskField(masks: ScalarMasker, scalar: string, field: MaskPathCursor, constraints?: JsonConstraints): string {
   const text = scalar.startsWith('"') ? String(JSON.parse(scalar)) : null;
   if (text !== null && (!field.masks || startsLikeJson(text))) {
     const masked = maskString(masks, text, field);
@@ -84,7 +84,7 @@ function maskField(masks: ValueMasks, scalar: string, field: MaskPathCursor, con
 }
 
 /** Masks the JSON text of a string, a number or a boolean. */
-export function maskJsonScalar(masks: ValueMasks, scalar: string): string {
+export function maskJsonScalar(masks: ScalarMasker, scalar: string): string {
   if (scalar.startsWith('"')) return JSON.stringify(maskText(masks, String(JSON.parse(scalar))));
   return scalar === 'true' || scalar === 'false' ? 'false' : masks.number(scalar);
 }
@@ -102,17 +102,17 @@ export function startsLikeJson(text: string): boolean {
  * does, the masking paths also select fields inside it. Throws Unmaskable if a field to mask may be inside text that
  * cannot be parsed.
  */
-export function maskString(masks: ValueMasks, text: string, field: MaskPathCursor): string {
+export function maskString(masks: ScalarMasker, text: string, field: MaskPathCursor): string {
   const mayBeJson = startsLikeJson(text);
   if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
   if (field.masks) return maskText(masks, text);
-  if (mayBeJson) throw new Unmaskable('has a field with malformed JSON');
+  if (mayBeJson) throw new UnmaskableRecordError('has a field with malformed JSON');
   requireNoMaskedField(text, field);
   return text;
 }
 
 /** Like `maskString`, but for a bytes field of an Avro or Protobuf record. */
-export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
+export function maskBytes(masks: ScalarMasker, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
   if (field.masks) return masks.bytes(bytes);
@@ -125,5 +125,5 @@ export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: MaskPathC
  * text cannot be masked individually, so copying the text would reveal the value.
  */
 function requireNoMaskedField(text: string, field: MaskPathCursor): void {
-  if (field.hasMaskedFieldIn(text)) throw new Unmaskable('has a field to mask inside text that is not JSON');
+  if (field.hasMaskedFieldIn(text)) throw new UnmaskableRecordError('has a field to mask inside text that is not JSON');
 }

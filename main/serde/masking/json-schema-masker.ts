@@ -10,8 +10,8 @@ import { detectSchemaDraft } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import type { MaskPathCursor } from './field-cursor.ts';
 import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
-import { Unmaskable } from './unmaskable.ts';
-import type { ValueMasks } from './value-masks.ts';
+import { UnmaskableRecordError } from './unmaskable.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 type AnySchema = Schema | boolean;
 
@@ -23,25 +23,25 @@ const attemptsMax = 40;
 const openRangeSteps = 1000;
 
 export class JsonSchemaMasker {
-  readonly #masks: ValueMasks;
+  readonly #masks: ScalarMasker;
   readonly #root: AnySchema;
   readonly #lookup: Record<string, AnySchema>;
 
   /** Throws InvalidSchema if `schemaText` is not a valid JSON Schema. */
-  constructor(masks: ValueMasks, schemaText: string) {
+  constructor(masks: ScalarMasker, schemaText: string) {
     this.#masks = masks;
     this.#root = JSON.parse(printJson(parseJsonSchemaDocument(schemaText))) as AnySchema;
     this.#lookup = dereference(this.#root);
   }
 
   mask(text: string, cursor: MaskPathCursor): string {
-    if (!isJson(text)) throw new Unmaskable('is not valid JSON');
+    if (!isJson(text)) throw new UnmaskableRecordError('is not valid JSON');
     const original: unknown = JSON.parse(text);
     const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));
     // Scalars are masked individually, so the result can violate a rule that spans several of them, such as
     // `uniqueItems`. Reject the record in that case, unless the original was already invalid.
     if (!this.#accepts(this.#root, JSON.parse(masked)) && this.#accepts(this.#root, original)) {
-      throw new Unmaskable('would not match its JSON Schema after masking');
+      throw new UnmaskableRecordError('would not match its JSON Schema after masking');
     }
     return masked;
   }
@@ -110,7 +110,7 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
 /**
  * Yields alternative masked values, as JSON text, for a scalar whose first masked value (`usual`) the schemas reject.
  */
-function* candidatesFor(masks: ValueMasks, schemas: readonly Schema[], usual: string): Generator<string> {
+function* candidatesFor(masks: ScalarMasker, schemas: readonly Schema[], usual: string): Generator<string> {
   // First try masking the masked value repeatedly. Unlike a random value, the result rarely collides with the masked
   // value of a different input.
   let repeated = usual;

@@ -14,7 +14,7 @@ export type MaskRules = {
  * The masking rules, and the secret from which the masked values are derived. The secret must never be written to a
  * file or a log.
  */
-export type Masking = { readonly rules: MaskRules; readonly secret: string };
+export type MaskingSettings = { readonly rules: MaskRules; readonly secret: string };
 
 export const maskSecretLengthMin = 12;
 

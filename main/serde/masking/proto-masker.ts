@@ -13,15 +13,15 @@ import {
   type MessageType,
   type ProtoMessageTypes,
   type ScalarName,
-  type ValueType,
+  type ProtoFieldValueType,
 } from '../schemas/protobuf/message-types.ts';
 import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
 import { scalarOfWrapperType, wireTypeOf } from '../schemas/protobuf/proto-reader.ts';
 import { scalarWireTypes } from '../schemas/protobuf/proto-file.ts';
 import type { MaskPathCursor } from './field-cursor.ts';
 import { wellKnownTypeMaskers, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
-import { Unmaskable } from './unmaskable.ts';
-import type { ValueMasks } from './value-masks.ts';
+import { UnmaskableRecordError } from './unmaskable.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 /** One field in Protobuf's wire format. `body` is the bytes after the tag. For a group, it excludes the end tag. */
 type WireField = { readonly number: number; readonly wire: number; readonly body: Uint8Array };
@@ -31,10 +31,10 @@ const lengthDelimited = 2;
 const transparentTypes = /^google\.protobuf\.(?:Struct|ListValue|Value)$/;
 
 export class ProtoMasker {
-  readonly #masks: ValueMasks;
+  readonly #masks: ScalarMasker;
   readonly #types: ProtoMessageTypes;
 
-  constructor(masks: ValueMasks, types: ProtoMessageTypes) {
+  constructor(masks: ScalarMasker, types: ProtoMessageTypes) {
     this.#masks = masks;
     this.#types = types;
   }
@@ -44,12 +44,12 @@ export class ProtoMasker {
    * match the type, and Unmaskable if it cannot be masked safely.
    */
   mask(payload: Uint8Array, type: MessageType, cursor: MaskPathCursor, depth = 0): Uint8Array {
-    if (depth > depthMax) throw new Unmaskable('is nested too deeply');
+    if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');
     const written = readFields(new ByteReader(payload), null, depth);
     // Reject a message with fields that the schema does not declare. Their names are unknown, so they could be fields
     // that should be masked.
     if (written.some(({ number }) => !type.fields.has(number))) {
-      throw new Unmaskable('has a field that its schema does not declare');
+      throw new UnmaskableRecordError('has a field that its schema does not declare');
     }
     const out = new ByteWriter();
     if (this.#maskWellKnown(type, written, cursor, out, depth)) return out.written();
@@ -86,7 +86,13 @@ export class ProtoMasker {
     writeLengthDelimited(out, inner.written());
   }
 
-  #maskSingle(type: ValueType, written: WireField, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
+  #maskSingle(
+    type: ProtoFieldValueType,
+    written: WireField,
+    cursor: MaskPathCursor,
+    out: ByteWriter,
+    depth: number,
+  ): void {
     if (type.kind === 'message' && written.wire === groupWireTypes.start) {
       const body = cursor.isUntouched ? written.body : this.mask(written.body, type, cursor, depth + 1);
       return writeField(out, { ...written, body });
@@ -98,7 +104,13 @@ export class ProtoMasker {
     this.#maskValue(type, reader, cursor, out, depth);
   }
 
-  #maskValue(type: ValueType, reader: ByteReader, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
+  #maskValue(
+    type: ProtoFieldValueType,
+    reader: ByteReader,
+    cursor: MaskPathCursor,
+    out: ByteWriter,
+    depth: number,
+  ): void {
     if (type.kind === 'scalar') maskProtoScalar(this.#masks, type.name, cursor, reader, out);
     else if (type.kind === 'enum') maskProtoEnum(this.#masks, type, reader, out);
     else writeLengthDelimited(out, this.mask(readLengthDelimited(reader), type, cursor, depth + 1));
@@ -110,7 +122,7 @@ export class ProtoMasker {
    */
   #maskEntry(
     keyName: ScalarName,
-    type: ValueType,
+    type: ProtoFieldValueType,
     parts: readonly WireField[],
     map: MaskPathCursor,
     out: ByteWriter,
@@ -152,7 +164,7 @@ export class ProtoMasker {
       ];
       if (value.length === 0) return replace(2, value);
       const packed = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
-      if (packed === null) throw new Unmaskable('has an Any field whose type its schema does not declare');
+      if (packed === null) throw new UnmaskableRecordError('has an Any field whose type its schema does not declare');
       return replace(2, this.mask(value, packed, cursor, depth + 1));
     }
     if (!cursor.masks) return false;

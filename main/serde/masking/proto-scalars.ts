@@ -3,12 +3,12 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import type { ByteReader } from '../schemas/byte-reader.ts';
 import type { ByteWriter } from '../schemas/byte-writer.ts';
-import { dayNanoseconds, formatEpochNanoseconds, parseDateTime } from '../schemas/date-times.ts';
+import { nanosecondsPerDay, formatEpochNanoseconds, parseDateTime } from '../schemas/date-times.ts';
 import type { EnumType, ScalarName } from '../schemas/protobuf/message-types.ts';
 import { readLengthDelimited } from '../schemas/protobuf/proto-guess.ts';
 import type { MaskPathCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
-import type { ValueMasks } from './value-masks.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
   out.varint(bytes.length);
@@ -20,7 +20,7 @@ export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
  * `field`, so the caller must check `field.masks` for them.
  */
 export function maskProtoScalar(
-  masks: ValueMasks,
+  masks: ScalarMasker,
   name: ScalarName,
   field: MaskPathCursor,
   reader: ByteReader,
@@ -58,7 +58,7 @@ export function maskProtoScalar(
   }
 }
 
-export function maskProtoEnum(masks: ValueMasks, type: EnumType, reader: ByteReader, out: ByteWriter): void {
+export function maskProtoEnum(masks: ScalarMasker, type: EnumType, reader: ByteReader, out: ByteWriter): void {
   const name = type.names.get(Number(BigInt.asIntN(32, reader.varint('an enum')))) ?? '';
   out.varint(type.numbers.get(masks.symbol(name, [...type.names.values()])) ?? 0);
 }
@@ -70,7 +70,7 @@ type IntegerFields = readonly bigint[];
  * Each takes and returns the field values in field number order.
  */
 export const wellKnownTypeMaskers: Readonly<
-  Record<string, (masks: ValueMasks, fields: IntegerFields) => IntegerFields>
+  Record<string, (masks: ScalarMasker, fields: IntegerFields) => IntegerFields>
 > = {
   'google.protobuf.Timestamp': (masks, [seconds = 0n, nanos = 0n]) => [
     masks.time(seconds, 'timestamp', 1_000_000_000n),
@@ -88,8 +88,8 @@ export const wellKnownTypeMaskers: Readonly<
   // A year, month or day of 0 means "unspecified", as in a birthday without a year, and is left at 0.
   'google.type.Date': (masks, fields) => {
     const text = [2000n, 1n, 1n].map((usual, at) => String(fields[at] || usual).padStart(at === 0 ? 4 : 2, '0'));
-    const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / dayNanoseconds;
-    const masked = (formatEpochNanoseconds(masks.day(days) * dayNanoseconds) ?? '').slice(0, 10).split('-');
+    const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / nanosecondsPerDay;
+    const masked = (formatEpochNanoseconds(masks.day(days) * nanosecondsPerDay) ?? '').slice(0, 10).split('-');
     return masked.map((part, at) => (fields[at] ? BigInt(part) : 0n));
   },
 };

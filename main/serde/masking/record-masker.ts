@@ -5,7 +5,7 @@
 
 import { encodeUtf8, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { confluentFramingBytes } from '../decoders/decoders.ts';
-import { isInt64Key, type RegisteredSchema, type SchemaLookup } from '../decoders/registry-decoder.ts';
+import { isInt64Key, type RegisteredSchema, type SchemaLookupResult } from '../decoders/registry-decoder.ts';
 import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
 import {
   findSchemaHeader,
@@ -28,8 +28,8 @@ import { KeyedPermutation, type KeyedHash } from './keyed-permutation.ts';
 import { maskPathsForTopic, maskRulesProblem, type MaskRules } from './mask-rules.ts';
 import { ProtoMasker } from './proto-masker.ts';
 import { maskText } from './text-masks.ts';
-import { Unmaskable } from './unmaskable.ts';
-import { ValueMasks } from './value-masks.ts';
+import { UnmaskableRecordError } from './unmaskable.ts';
+import { ScalarMasker } from './value-masks.ts';
 
 export type RecordContents = {
   readonly key: Uint8Array | null;
@@ -37,7 +37,7 @@ export type RecordContents = {
   readonly headers: readonly RecordHeader[];
 };
 
-export type SchemaFinder = (part: RecordPart, reference: SchemaReference) => SchemaLookup;
+export type RegistrySchemaResolver = (part: RecordPart, reference: SchemaReference) => SchemaLookupResult;
 
 /**
  * Masks bytes that start with Confluent's framing. Returns the masked payload without the framing, and the framing's
@@ -51,7 +51,7 @@ export class RecordMasker {
   /** The paths that have matched a field so far. */
   readonly matchedPaths = new Set<string>();
   readonly #topic: string;
-  readonly #masks: ValueMasks;
+  readonly #masks: ScalarMasker;
   readonly #record: MaskPathCursor;
   readonly #compiled = new Map<string, SchemaMasker>();
 
@@ -60,7 +60,7 @@ export class RecordMasker {
     const problem = maskRulesProblem(rules);
     if (problem !== null) throw new Error(problem);
     this.#topic = topic;
-    this.#masks = new ValueMasks(new KeyedPermutation(hash));
+    this.#masks = new ScalarMasker(new KeyedPermutation(hash));
     this.#record = MaskPathCursor.ofRecord(rules.mode, maskPathsForTopic(rules, topic), this.matchedPaths);
   }
 
@@ -70,7 +70,7 @@ export class RecordMasker {
   }
 
   /** Returns the masked record, or the reason why it must be skipped. The reason never contains record data. */
-  mask(record: RecordContents, findSchema: SchemaFinder): RecordContents | string {
+  mask(record: RecordContents, findSchema: RegistrySchemaResolver): RecordContents | string {
     let subject = 'the key';
     try {
       const key = this.#maskPart('key', record, findSchema);
@@ -80,7 +80,7 @@ export class RecordMasker {
       const all = this.#record.child('headers');
       return { key, value, headers: record.headers.map((header) => this.#maskHeader(header, all)) };
     } catch (error) {
-      return `${subject} ${error instanceof Unmaskable ? error.message : 'cannot be decoded with its schema'}`;
+      return `${subject} ${error instanceof UnmaskableRecordError ? error.message : 'cannot be decoded with its schema'}`;
     }
   }
 
@@ -94,7 +94,7 @@ export class RecordMasker {
     return { key, value: this.#maskUnframed(value, cursor, true) };
   }
 
-  #maskPart(part: RecordPart, record: RecordContents, findSchema: SchemaFinder): Uint8Array | null {
+  #maskPart(part: RecordPart, record: RecordContents, findSchema: RegistrySchemaResolver): Uint8Array | null {
     const [bytes, cursor] = [record[part], this.#record.child(part)];
     if (bytes === null || cursor.isUntouched) return bytes;
     const header = findSchemaHeader(part, record.headers);
@@ -103,8 +103,9 @@ export class RecordMasker {
     if (lookup === null || isInt64Key({ topic: this.#topic, part, bytes, header }, lookup)) {
       return this.#maskUnframed(bytes, cursor, part === 'key');
     }
-    if (lookup.status === 'no-registry') throw new Unmaskable('has a schema id, but no schema registry is known');
-    if (lookup.status !== 'found') throw new Unmaskable('has a schema id that the registry does not know');
+    if (lookup.status === 'no-registry')
+      throw new UnmaskableRecordError('has a schema id, but no schema registry is known');
+    if (lookup.status !== 'found') throw new UnmaskableRecordError('has a schema id that the registry does not know');
     const framed = addFramingFromSchemaHeader(bytes, header);
     const { from, payload } = this.#maskerOf(lookup.schema)(framed, cursor);
     const prefix = bytes.subarray(0, Math.max(0, from - (framed.length - bytes.length)));
@@ -123,7 +124,7 @@ export class RecordMasker {
     if (bytes.length === 0) return bytes;
     const text = decodeIfReadableText(bytes);
     if (text === null) {
-      if (!allowsBinary || !cursor.masks) throw new Unmaskable('is binary data in an unknown format');
+      if (!allowsBinary || !cursor.masks) throw new UnmaskableRecordError('is binary data in an unknown format');
       const isInteger = bytes.length === 4 || bytes.length === 8;
       const integer =
         isInteger && encodeFixedTwosComplement(this.#masks.integer(decodeTwosComplement(bytes)), bytes.length);
@@ -135,8 +136,8 @@ export class RecordMasker {
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
       return encodeUtf8(maskJson(this.#masks, text, cursor));
     }
-    if (startsLikeJson(text)) throw new Unmaskable('is not valid JSON');
-    if (!cursor.masks) throw new Unmaskable('is plain text, in which a path cannot select a field');
+    if (startsLikeJson(text)) throw new UnmaskableRecordError('is not valid JSON');
+    if (!cursor.masks) throw new UnmaskableRecordError('is plain text, in which a path cannot select a field');
     return encodeUtf8(maskText(this.#masks, text));
   }
 
@@ -148,7 +149,7 @@ export class RecordMasker {
   }
 }
 
-function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMasker {
+function compile(masks: ScalarMasker, { kind, text }: RegisteredSchema): SchemaMasker {
   const from = confluentFramingBytes;
   switch (kind) {
     case 'AVRO': {
@@ -168,7 +169,7 @@ function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMas
       return (framed, cursor) => {
         const framing = parseProtobufFraming(framed, (indexes) => types.nameAt(indexes));
         const name = types.nameAt(framing.messageIndexes ?? [0]);
-        if (name === null) throw new Unmaskable('names a message type that its schema does not declare');
+        if (name === null) throw new UnmaskableRecordError('names a message type that its schema does not declare');
         return { from: framing.from, payload: masker.mask(framed.subarray(framing.from), types.find(name), cursor) };
       };
     }

@@ -1,7 +1,7 @@
 // Masks text and keeps its format: a date stays a date, a UUID a UUID, and an email address an email address. Pure.
 
-import { dayNanoseconds, formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
-import type { ValueMasks } from './value-masks.ts';
+import { nanosecondsPerDay, formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
+import type { ScalarMasker } from './value-masks.ts';
 
 const digits = '0123456789';
 const lowerCase = 'abcdefghijklmnopqrstuvwxyz';
@@ -21,7 +21,7 @@ const timePattern =
  */
 const permutedLengthMax = 24;
 
-export function maskText(masks: ValueMasks, text: string): string {
+export function maskText(masks: ScalarMasker, text: string): string {
   if (text === '') return text;
   if (numberPattern.test(text)) return masks.number(text);
   if (ipv4Pattern.test(text)) return masks.bytes(Uint8Array.from(text.split('.'), Number)).join('.');
@@ -39,11 +39,11 @@ export function maskText(masks: ValueMasks, text: string): string {
 }
 
 /** Masks a UUID, keeping the digits that hold its version and variant. */
-export function maskUuid(masks: ValueMasks, uuid: string): string {
+export function maskUuid(masks: ScalarMasker, uuid: string): string {
   return maskHex(masks, uuid, (at) => at === 14 || at === 19);
 }
 
-function maskHex(masks: ValueMasks, text: string, isKept: (at: number) => boolean): string {
+function maskHex(masks: ScalarMasker, text: string, isKept: (at: number) => boolean): string {
   const characters = [...text.toLowerCase()];
   const alphabets = characters.map((each, at) => (/[\da-f]/.test(each) && !isKept(at) ? `${digits}abcdef` : each));
   const masked = replaceCharacters(masks, characters, alphabets);
@@ -51,12 +51,12 @@ function maskHex(masks: ValueMasks, text: string, isKept: (at: number) => boolea
 }
 
 /** Masks an ISO 8601 date, time of day or timestamp. Returns null for other text. */
-function maskTime(masks: ValueMasks, text: string): string | null {
+function maskTime(masks: ScalarMasker, text: string): string | null {
   const [whole, date, separator = '', time, rest = ''] = timePattern.exec(text) ?? [];
   const midnight = date === undefined ? 0n : parseDateTime(date)?.nanoseconds;
   const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
   if (whole === undefined || midnight === undefined || ofDay === null || date?.startsWith('0000')) return null;
-  const day = formatEpochNanoseconds(masks.day(midnight / dayNanoseconds) * dayNanoseconds)?.slice(0, 10);
+  const day = formatEpochNanoseconds(masks.day(midnight / nanosecondsPerDay) * nanosecondsPerDay)?.slice(0, 10);
   const clock = formatEpochNanoseconds(masks.time(ofDay, 'time', 1n))?.slice(11, 19);
   return `${date === undefined ? '' : day}${separator}${time === undefined ? '' : clock}${rest}`;
 }
@@ -65,7 +65,7 @@ function maskTime(masks: ValueMasks, text: string): string | null {
  * Replaces digits with digits and letters with letters of the same case. ASCII punctuation and white space are kept,
  * unless the text contains nothing else.
  */
-function maskCharacters(masks: ValueMasks, text: string): string {
+function maskCharacters(masks: ScalarMasker, text: string): string {
   const characters = [...text];
   const alphabets = characters.map((each) => {
     if (each >= '0' && each <= '9') return digits;
@@ -106,7 +106,7 @@ function alphabetOf(character: string): string {
 }
 
 /** Replaces each character with one from the corresponding entry of `alphabets`. */
-function replaceCharacters(masks: ValueMasks, characters: readonly string[], alphabets: readonly string[]): string {
+function replaceCharacters(masks: ScalarMasker, characters: readonly string[], alphabets: readonly string[]): string {
   const alphabetIndexes = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
   if (characters.length > permutedLengthMax || alphabetIndexes.includes(-1)) {
     const random = masks.permutation.random(`text ${characters.join('')}`);

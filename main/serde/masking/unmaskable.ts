@@ -4,6 +4,6 @@
  * Thrown if a record cannot be masked safely. The message completes a sentence such as "The value …". It is shown to
  * the user and stored in checkpoints, so it must not contain record data.
  */
-export class Unmaskable extends Error {
+export class UnmaskableRecordError extends Error {
   override readonly name = 'Unmaskable';
 }

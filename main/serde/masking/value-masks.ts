@@ -4,7 +4,7 @@
 // therefore masked identically as a JSON number, an Avro long and a text key, and joins keep working.
 
 import { encodeHex } from '../../core/bytes.ts';
-import { dayNanoseconds } from '../schemas/date-times.ts';
+import { nanosecondsPerDay } from '../schemas/date-times.ts';
 import { formatDecimal } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
 
@@ -24,7 +24,7 @@ const cachedIntegersMax = 50_000;
 
 const floorDivide = (value: bigint, by: bigint): bigint => (value - (((value % by) + by) % by)) / by;
 
-export class ValueMasks {
+export class ScalarMasker {
   readonly permutation: KeyedPermutation;
   readonly #integers = new Map<bigint, bigint>();
 
@@ -75,11 +75,11 @@ export class ValueMasks {
    */
   time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
     if (kind === 'date') return this.day(count);
-    const days = floorDivide(count * unitNanoseconds, dayNanoseconds);
-    const ofDay = count * unitNanoseconds - days * dayNanoseconds;
+    const days = floorDivide(count * unitNanoseconds, nanosecondsPerDay);
+    const ofDay = count * unitNanoseconds - days * nanosecondsPerDay;
     if (kind === 'time' && days !== 0n) return this.integer(count);
     const time = this.second(ofDay / secondNanoseconds) * secondNanoseconds + (ofDay % secondNanoseconds);
-    const masked = ((kind === 'time' ? 0n : this.day(days) * dayNanoseconds) + time) / unitNanoseconds;
+    const masked = ((kind === 'time' ? 0n : this.day(days) * nanosecondsPerDay) + time) / unitNanoseconds;
     return BigInt.asIntN(64, masked) === masked ? masked : this.integer(count);
   }
 

@@ -8,8 +8,8 @@ import {
   parseJsonRecord,
   formatRecordAsCsv,
   formatRecordAsJson,
-  type FileRecord,
-  type MessageRecord,
+  type RecordFromFile,
+  type RecordWithoutPosition,
 } from './record-text.ts';
 import { randomRecord } from './records.test-data.ts';
 
@@ -23,7 +23,7 @@ function cellsOf(line: string): string[] {
 }
 
 /** Converts a record to a string. Comparing strings is much faster than comparing long byte arrays item by item. */
-const toComparableString = (record: FileRecord): string =>
+const toComparableString = (record: RecordFromFile): string =>
   JSON.stringify(Object.entries(record).sort(), (_, part: unknown) =>
     part instanceof Uint8Array ? encodeHex(part) : part,
   );
@@ -70,7 +70,7 @@ test('escapes CSV cells that a spreadsheet would evaluate or round', () => {
   );
 });
 
-const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' | 'headers'>) => ({
+const readable = ({ key, value, headers }: Pick<RecordWithoutPosition, 'key' | 'value' | 'headers'>) => ({
   key: key && decodeUtf8(key),
   value: value && decodeUtf8(value),
   headers: headers.map((header) => [header.key, header.value && decodeUtf8(header.value)]),

@@ -39,7 +39,7 @@ import { isJson, jsonItems, jsonMembers } from '../json/exact-json.ts';
 export type RecordHeader = { readonly key: string; readonly value: Uint8Array | null };
 
 /** The contents of a Kafka record, without its partition and offset. */
-export type MessageRecord = {
+export type RecordWithoutPosition = {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   /** The headers in their original order. Names may repeat. */
@@ -48,10 +48,10 @@ export type MessageRecord = {
   readonly timestampType: string;
 };
 
-export type RecordWithPosition = MessageRecord & { readonly partition: number; readonly offset: number };
+export type RecordWithPosition = RecordWithoutPosition & { readonly partition: number; readonly offset: number };
 
 /** A record read from a file. Partition, offset and timestamp are null if the file omits them. */
-export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
+export type RecordFromFile = Omit<RecordWithoutPosition, 'timestamp'> & {
   readonly partition: number | null;
   readonly offset: number | null;
   readonly timestamp: Timestamp | null;
@@ -61,7 +61,7 @@ export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
  * A record's key and value as decoded text, such as JSON from Avro. An export can write this text next to the raw
  * bytes.
  */
-export type DecodedParts = { readonly key?: string | null; readonly value?: string | null };
+export type DecodedKeyAndValue = { readonly key?: string | null; readonly value?: string | null };
 
 /** Thrown when text cannot be read as a record. The message names the invalid part. */
 export class RecordTextError extends Error {
@@ -71,7 +71,7 @@ export class RecordTextError extends Error {
 const createTime = 'CreateTime';
 
 /** Formats a record as one line of JSON, without a line ending. */
-export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedParts = {}): string {
+export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedKeyAndValue = {}): string {
   const { partition, offset, timestamp, timestampType, headers } = record;
   const time = formatTimestamp(timestamp);
   const parts = [
@@ -87,7 +87,7 @@ export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedP
 }
 
 /** Parses a record from one JSON line. Throws RecordTextError if the line is invalid. */
-export function parseJsonRecord(text: string): FileRecord {
+export function parseJsonRecord(text: string): RecordFromFile {
   const members = jsonMembers(text);
   if (members === null) throw new RecordTextError('not a JSON object');
   const parts = new Map(members.map((member) => [member.name, member.text]));
@@ -119,7 +119,7 @@ export function csvHeader(withDecoded = false): string {
  * Formats a record as one CSV line, including its line ending. If `decoded` is given, the decoded key and value follow
  * in two more columns.
  */
-export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedParts): string {
+export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedKeyAndValue): string {
   return csvLine([
     String(record.partition),
     String(record.offset),
@@ -136,7 +136,7 @@ export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedP
  * Whether a CSV header line has the columns of a Highwater export. Only in such a file do a leading apostrophe and the
  * prefix `base64:` have a special meaning.
  */
-export function isExportHeader(head: readonly string[]): boolean {
+export function isExportCsvHeader(head: readonly string[]): boolean {
   return legacyColumns.every((column) => head.includes(column));
 }
 
@@ -144,7 +144,7 @@ export function isExportHeader(head: readonly string[]): boolean {
  * Builds a record from one CSV line. `head` holds the column names, and `cells` holds the line's cells with CSV quoting
  * removed. Throws RecordTextError if a cell is invalid.
  */
-export function parseCsvRecord(head: readonly string[], cells: readonly string[]): FileRecord {
+export function parseCsvRecord(head: readonly string[], cells: readonly string[]): RecordFromFile {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
   const isLegacy = !head.includes('timestampType');
   const bytes = isLegacy ? legacyCsvCellToBytes : csvCellToBytes;

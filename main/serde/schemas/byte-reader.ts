@@ -4,7 +4,7 @@ import { readVarint64 } from '../../core/base-128.ts';
 import { decodeUtf8, encodeHex } from '../../core/bytes.ts';
 
 /** Thrown when bytes do not match the schema. */
-export class SchemaProblem extends Error {
+export class SchemaDecodeError extends Error {
   override readonly name = 'SchemaProblem';
 }
 
@@ -34,7 +34,7 @@ export class ByteReader {
 
   fail(message: string): never {
     const where = this.path.length === 0 ? '' : ` in ${this.path.join('.').replaceAll('.[', '[')}`;
-    throw new SchemaProblem(`at byte ${this.at}${where}: ${message}`);
+    throw new SchemaDecodeError(`at byte ${this.at}${where}: ${message}`);
   }
 
   byte(what: string): number {

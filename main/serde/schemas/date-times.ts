@@ -3,7 +3,7 @@
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 
 export const nanosecondsPerSecond = 1_000_000_000n;
-export const dayNanoseconds = 86_400n * nanosecondsPerSecond;
+export const nanosecondsPerDay = 86_400n * nanosecondsPerSecond;
 
 /**
  * Formats nanoseconds since the epoch as ISO 8601, with 3, 6 or 9 fractional digits as needed. `isLocal` omits the "Z".

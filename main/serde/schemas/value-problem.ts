@@ -4,7 +4,7 @@ import { printJson, type Json, JsonNumber } from '../json/json-tree.ts';
 
 export type ValuePath = readonly (string | number)[];
 
-export class ValueProblem extends Error {
+export class SchemaValueError extends Error {
   override readonly name = 'ValueProblem';
   readonly path: ValuePath;
   /** The error message without the path. */
@@ -35,7 +35,7 @@ export class PathTracker {
   }
 
   fail(reason: string): never {
-    throw new ValueProblem(this.path, reason);
+    throw new SchemaValueError(this.path, reason);
   }
 
   within<Result>(part: string | number, write: () => Result): Result {
@@ -47,13 +47,13 @@ export class PathTracker {
   }
 
   /** Runs `write` and returns its ValueProblem, or null if it succeeds. */
-  attempt(write: () => void): ValueProblem | null {
+  attempt(write: () => void): SchemaValueError | null {
     const depth = this.#path.length;
     try {
       write();
       return null;
     } catch (error) {
-      if (!(error instanceof ValueProblem)) throw error;
+      if (!(error instanceof SchemaValueError)) throw error;
       this.#path.length = depth;
       return error;
     }

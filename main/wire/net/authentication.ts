@@ -5,7 +5,7 @@ import type { EncodedChunks } from '../protocol/schema.ts';
 import type { RequestSource } from './router.ts';
 
 /** The action that the connection must take for a received frame. */
-export type AuthenticationStep =
+export type AuthenticatorDecision =
   /** The frame is an ordinary request and goes to the router. */
   | { readonly kind: 'serve' }
   /** The frame was part of the authentication exchange. Send this response. */
@@ -28,7 +28,7 @@ export type Authenticator = {
    */
   readonly isAuthenticated: boolean;
   /** Processes one frame, and sets the principal on `source` when authentication succeeds. */
-  take(frame: Buffer, source: RequestSource): AuthenticationStep;
+  take(frame: Buffer, source: RequestSource): AuthenticatorDecision;
 };
 
 export type ListenerAuthentication = {

@@ -8,7 +8,7 @@ import type { DecodedRequest, RequestSource } from './router.ts';
  * Callbacks that observe the progress of one request. If the connection closes first, the remaining callbacks are
  * skipped and `RequestTap.closed` is called.
  */
-export type RequestTrace = {
+export type RequestProgressCallbacks = {
   /** Called when the handler returns a promise, which means that the response is delayed. */
   waits(): void;
   /** Called when the handler has produced its response. Null means that no response is sent. */
@@ -25,7 +25,7 @@ export type RequestTap = {
    * Called before the handler runs, so the request's records are still unmodified. Returns the callbacks for this
    * request, or null to leave it unobserved.
    */
-  begin(request: DecodedRequest): RequestTrace | null;
+  begin(request: DecodedRequest): RequestProgressCallbacks | null;
   /** Called for a frame that cannot be served. Its connection is then closed. */
   refused(frame: Buffer, source: RequestSource): void;
   closed(connectionId: string): void;

@@ -29,7 +29,7 @@ export class RequestRefused extends Error {
  * Thrown by a handler to close the connection as Kafka would, for example after a failed Produce with acks=0. It is not
  * treated as a handler failure.
  */
-export class CloseConnection extends Error {
+export class CloseConnectionSignal extends Error {
   override readonly name = 'CloseConnection';
 }
 

@@ -10,7 +10,7 @@ import type { Connection } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { NodeConnections } from './node-connections.ts';
 import { RpcClient, type RpcClientOptions } from './rpc-client.ts';
-import { startTestServer, type TestHandlers, type TestServer } from '../../../tests/support/test-server.ts';
+import { startTestServer, type TestServerHandlers, type TestServer } from '../../../tests/support/test-server.ts';
 
 const real: TestServer[] = [];
 
@@ -20,7 +20,7 @@ afterEach(async () => {
 
 /** Starts a server on node 1 of a simulated world, and returns a function that connects a client from node 2. */
 async function simulated(
-  handlers: TestHandlers = {},
+  handlers: TestServerHandlers = {},
   options: Partial<RpcClientOptions> = {},
 ): Promise<{ world: SimulatedWorld; server: TestServer; connect: () => Promise<RpcClient> }> {
   const world = new SimulatedWorld({ seed: 11 });

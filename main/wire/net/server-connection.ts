@@ -8,10 +8,10 @@ import { FrameSplitter } from '../protocol/framing.ts';
 import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Connection, type Timer } from '../../runtime/runtime.ts';
-import type { ListenerAuthentication, AuthenticationStep, Authenticator } from './authentication.ts';
+import type { ListenerAuthentication, AuthenticatorDecision, Authenticator } from './authentication.ts';
 import { anonymousPrincipal, type ClientSoftware } from './handler.ts';
 import {
-  CloseConnection,
+  CloseConnectionSignal,
   isDecodedRequest,
   RequestRefused,
   type DecodedRequest,
@@ -20,7 +20,7 @@ import {
 } from './router.ts';
 import type { ResponseMemoryLimiter } from './response-memory.ts';
 import type { RequestMemoryLimiter } from './request-memory.ts';
-import type { RequestTap, RequestTrace } from './request-tap.ts';
+import type { RequestTap, RequestProgressCallbacks } from './request-tap.ts';
 import type { ServerCounters } from './server-counters.ts';
 import type { ListenerTls } from './tls/listener-tls.ts';
 
@@ -69,7 +69,7 @@ export type ConnectionEnvironment = {
 /** A request that has been passed to its handler and whose response has not been sent yet. */
 type InFlight = {
   readonly opened: DecodedRequest;
-  readonly trace: RequestTrace | null;
+  readonly trace: RequestProgressCallbacks | null;
   encoded: EncodedChunks | null;
   isDone: boolean;
 };
@@ -286,7 +286,7 @@ export class ServerConnection implements RequestSource {
    * Rejects a client that failed to authenticate. Reading stops immediately. If `isDelayed` is set, the error response
    * and the close are delayed to slow down password guessing.
    */
-  #refuse({ answer, isDelayed, message }: AuthenticationStep & { kind: 'refuse' }): void {
+  #refuse({ answer, isDelayed, message }: AuthenticatorDecision & { kind: 'refuse' }): void {
     const { clock, authentication } = this.#environment;
     this.#flush();
     this.#connection.pause();
@@ -301,7 +301,7 @@ export class ServerConnection implements RequestSource {
     else finish();
   }
 
-  #await(opened: DecodedRequest, trace: RequestTrace | null, response: Promise<unknown>): void {
+  #await(opened: DecodedRequest, trace: RequestProgressCallbacks | null, response: Promise<unknown>): void {
     const entry: InFlight = { opened, trace, encoded: null, isDone: false };
     trace?.waits();
     this.#inFlight.push(entry);
@@ -413,7 +413,7 @@ export class ServerConnection implements RequestSource {
 
   #fail(error: unknown): void {
     if (!this.#isOpen) return;
-    if (error instanceof CloseConnection) {
+    if (error instanceof CloseConnectionSignal) {
       this.#flush();
       this.destroy();
     } else if (error instanceof RequestRefused) {

@@ -5,13 +5,13 @@ import { metadataApi } from '../protocol/messages/metadata.ts';
 import { connectRawTcpClient } from '../../../tests/support/byte-client.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
-import { CloseConnection } from './router.ts';
+import { CloseConnectionSignal } from './router.ts';
 import {
   encodeRawRequestFrame,
   encodeHeartbeatFrame,
   encodeProduceFrame,
   startTestServer,
-  type TestHandlers,
+  type TestServerHandlers,
   type TestServer,
 } from '../../../tests/support/test-server.ts';
 import type { RequestContext } from './handler.ts';
@@ -19,7 +19,7 @@ import type { ServerLimits } from './server.ts';
 
 const running: TestServer[] = [];
 
-async function start(handlers: TestHandlers = {}, limits: Partial<ServerLimits> = {}): Promise<TestServer> {
+async function start(handlers: TestServerHandlers = {}, limits: Partial<ServerLimits> = {}): Promise<TestServer> {
   const started = await startTestServer(handlers, limits);
   running.push(started);
   return started;
@@ -378,7 +378,7 @@ describe('handler failures', () => {
   it('a handler that throws CloseConnection closes the connection without reporting an error', async () => {
     const { server, problems } = await start({
       produce: () => {
-        throw new CloseConnection('acks=0 failed');
+        throw new CloseConnectionSignal('acks=0 failed');
       },
     });
     const client = await connectRawTcpClient(server.port);

@@ -304,10 +304,10 @@ export function latestStableVersion(api: Api): number {
   return api.latestVersionUnstable ? api.versions.max - 1 : api.versions.max;
 }
 
-export type AdvertisedRange = { readonly api: Api; readonly versions: VersionRange };
+export type AdvertisedApiVersionRange = { readonly api: Api; readonly versions: VersionRange };
 
 /** The versions that a Kafka 4.3.1 node advertises on the given kind of listener, sorted by key. */
-export function listKafkaAdvertisedVersions(listener: ListenerKind): readonly AdvertisedRange[] {
+export function listKafkaAdvertisedVersions(listener: ListenerKind): readonly AdvertisedApiVersionRange[] {
   return rows.flatMap(([api, broker, controller]) => {
     const versions = listener === 'broker' ? broker : controller;
     return versions === null ? [] : [{ api, versions: parseVersions(versions) }];

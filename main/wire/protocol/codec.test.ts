@@ -12,7 +12,7 @@ import { FrameSizeError, ProtocolError, UnsupportedVersionError } from './protoc
 import type { Field, Message } from './schema.ts';
 import { includesVersion, parseVersions } from './versions.ts';
 import { WireReader } from './wire-reader.ts';
-import { referenceBytesMin } from './wire-writer.ts';
+import { zeroCopyThresholdBytes } from './wire-writer.ts';
 
 /** Builds a message with a sample value in every field that exists in `version`. */
 function sample(fields: Readonly<Record<string, Field>>, version: number): Record<string, unknown> {
@@ -207,7 +207,11 @@ describe('encoding', () => {
   });
 
   test('encodes a byte field given as a list of large and small pieces', () => {
-    const pieces = [Buffer.alloc(referenceBytesMin, 1), Buffer.alloc(3, 2), Buffer.alloc(referenceBytesMin, 3)];
+    const pieces = [
+      Buffer.alloc(zeroCopyThresholdBytes, 1),
+      Buffer.alloc(3, 2),
+      Buffer.alloc(zeroCopyThresholdBytes, 3),
+    ];
     const value = { responses: [{ partitions: [{ records: pieces }] }] };
     const body = fetchApi.response.encodeToBuffer(12, value);
     const decoded = fetchApi.response.decodeFrom(body, 12);

@@ -10,8 +10,8 @@ import {
   toFunctionCodec,
   compileStructReader,
   compileStructWriter,
-  type FunctionCodec,
-  type Struct,
+  type CallableValueCodec,
+  type StructCodecSpec,
   type StructField,
   type ValueCodec,
   type StructValues,
@@ -112,7 +112,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
     all.push({ name, default: fieldDefault(field), codec });
   }
   tagged.sort((a, b) => a.tag - b.tag);
-  const struct: Struct = {
+  const struct: StructCodecSpec = {
     fields: all,
     readTagged: flexible ? (reader, values, count) => readTagged(reader, values, count, tagged) : null,
     writeRest: (writer, values) => {
@@ -127,7 +127,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
 const noTags: readonly UnknownTaggedField[] = [];
 
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
-type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: FunctionCodec };
+type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: CallableValueCodec };
 
 function rejectUnsupportedFields(values: StructValues, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {

@@ -2,12 +2,12 @@
 // int16 version followed by the body, or null for a tombstone. The schemas are in messages/*-coordinator-records.ts.
 
 import { ProtocolError } from './protocol-error.ts';
-import type { RecordMessage, Writable } from './schema.ts';
+import type { LogRecordSchema, Writable } from './schema.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
 /** The shape shared by the records of all coordinators. */
-export type CoordinatorRecordShape = {
+export type AnyCoordinatorRecord = {
   readonly name: string;
   readonly key: object;
   readonly valueVersion: number;
@@ -15,7 +15,7 @@ export type CoordinatorRecordShape = {
 };
 
 /** A coordinator record to be encoded. Omitted fields take their defaults. */
-export type WritableCoordinatorRecord<R extends CoordinatorRecordShape> = R extends CoordinatorRecordShape
+export type WritableCoordinatorRecord<R extends AnyCoordinatorRecord> = R extends AnyCoordinatorRecord
   ? {
       readonly name: R['name'];
       readonly key: Writable<R['key']>;
@@ -27,15 +27,15 @@ export type WritableCoordinatorRecord<R extends CoordinatorRecordShape> = R exte
 
 export type CoordinatorRecordType = {
   readonly name: string;
-  readonly key: RecordMessage<unknown>;
-  readonly value: RecordMessage<unknown>;
+  readonly key: LogRecordSchema<unknown>;
+  readonly value: LogRecordSchema<unknown>;
 };
 
 export type EncodedKeyAndValue = { readonly key: Buffer; readonly value: Buffer | null };
 
 const keyVersion = 0;
 
-export class CoordinatorRecordCodec<R extends CoordinatorRecordShape> {
+export class CoordinatorRecordCodec<R extends AnyCoordinatorRecord> {
   readonly types: readonly CoordinatorRecordType[];
   readonly #byNumber: ReadonlyMap<number, CoordinatorRecordType>;
   readonly #byName: ReadonlyMap<string, CoordinatorRecordType>;

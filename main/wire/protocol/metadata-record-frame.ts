@@ -3,7 +3,7 @@
 
 import { metadataRecords, type MetadataRecord } from './messages/metadata-records.ts';
 import { ProtocolError } from './protocol-error.ts';
-import type { RecordMessage, Writable } from './schema.ts';
+import type { LogRecordSchema, Writable } from './schema.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
@@ -22,11 +22,11 @@ export type WritableMetadataRecord = {
 
 const frameVersion = 1;
 
-const schemas: readonly RecordMessage<unknown, number, MetadataRecordName>[] = metadataRecords;
-const byNumber: ReadonlyMap<number, RecordMessage<unknown, number, MetadataRecordName>> = new Map(
+const schemas: readonly LogRecordSchema<unknown, number, MetadataRecordName>[] = metadataRecords;
+const byNumber: ReadonlyMap<number, LogRecordSchema<unknown, number, MetadataRecordName>> = new Map(
   schemas.map((schema) => [schema.key, schema]),
 );
-const byName: ReadonlyMap<string, RecordMessage<unknown>> = new Map(schemas.map((schema) => [schema.name, schema]));
+const byName: ReadonlyMap<string, LogRecordSchema<unknown>> = new Map(schemas.map((schema) => [schema.name, schema]));
 
 export function encodeMetadataRecord(record: WritableMetadataRecord): Buffer {
   const schema = byName.get(record.name);

@@ -86,7 +86,7 @@ export function message<const F extends Fields>(spec: MessageSpec<F>): Message<S
 }
 
 /** A message that is stored in a log and identified by a type number (`key`). */
-export class RecordMessage<T, Key extends number = number, Name extends string = string> extends Message<T> {
+export class LogRecordSchema<T, Key extends number = number, Name extends string = string> extends Message<T> {
   readonly key: Key;
   override readonly name: Name;
 
@@ -99,8 +99,8 @@ export class RecordMessage<T, Key extends number = number, Name extends string =
 
 export function record<const F extends Fields, const Key extends number, const Name extends string>(
   spec: MessageSpec<F> & { readonly key: Key; readonly name: Name },
-): RecordMessage<Struct<F>, Key, Name> {
-  return new RecordMessage<Struct<F>, Key, Name>(spec);
+): LogRecordSchema<Struct<F>, Key, Name> {
+  return new LogRecordSchema<Struct<F>, Key, Name>(spec);
 }
 
 export type ListenerKind = 'broker' | 'controller';

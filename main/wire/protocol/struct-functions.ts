@@ -20,7 +20,7 @@ export type ValueCodec = {
   readonly write: Write | keyof WireWriter;
 };
 
-export type FunctionCodec = { readonly bytesMin: number; readonly read: Read; readonly write: Write };
+export type CallableValueCodec = { readonly bytesMin: number; readonly read: Read; readonly write: Write };
 
 export type StructField = {
   readonly name: string;
@@ -29,7 +29,7 @@ export type StructField = {
   readonly codec: ValueCodec | null;
 };
 
-export type Struct = {
+export type StructCodecSpec = {
   /** The fields in schema order. Untagged fields appear on the wire in this order. */
   readonly fields: readonly StructField[];
   /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
@@ -41,7 +41,7 @@ export type Struct = {
   readonly writeRest: Write<StructValues>;
 };
 
-export function compileStructReader({ fields, readTagged }: Struct): Read<StructValues> {
+export function compileStructReader({ fields, readTagged }: StructCodecSpec): Read<StructValues> {
   const source = new Source();
   const properties = fields.map(({ name, default: absent, codec }) => {
     const key = JSON.stringify(name);
@@ -64,7 +64,7 @@ export function compileStructReader({ fields, readTagged }: Struct): Read<Struct
   }`);
 }
 
-export function compileStructWriter({ fields, readTagged, writeRest }: Struct): Write<StructValues> {
+export function compileStructWriter({ fields, readTagged, writeRest }: StructCodecSpec): Write<StructValues> {
   const source = new Source();
   const steps = fields.map(({ name, default: absent, codec }) => {
     if (codec === null) return '';
@@ -91,7 +91,7 @@ export function compileStructWriter({ fields, readTagged, writeRest }: Struct): 
  * Converts a codec that names WireReader and WireWriter methods into one that has functions. Array elements and tagged
  * fields need this form.
  */
-export function toFunctionCodec(codec: ValueCodec): FunctionCodec {
+export function toFunctionCodec(codec: ValueCodec): CallableValueCodec {
   const { bytesMin, read, write } = codec;
   if (typeof read !== 'string' && typeof write !== 'string') return { bytesMin, read, write };
   const source = new Source();

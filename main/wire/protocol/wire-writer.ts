@@ -7,7 +7,7 @@ import { ProtocolError } from './protocol-error.ts';
 import { stringBytesMax } from './wire-reader.ts';
 
 /** Byte fields of at least this size are appended by reference. */
-export const referenceBytesMin = 1024;
+export const zeroCopyThresholdBytes = 1024;
 
 const firstBlockBytes = 256;
 const blockBytesMax = 64 * 1024;
@@ -218,7 +218,7 @@ export class WireWriter {
   }
 
   #part(part: Uint8Array): void {
-    if (part.length < referenceBytesMin) {
+    if (part.length < zeroCopyThresholdBytes) {
       const at = this.#reserve(part.length);
       this.#block.set(part, at);
       return;

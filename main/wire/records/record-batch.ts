@@ -12,7 +12,7 @@ export const logOverheadBytes = 12;
 /** The header size of a format 2 batch, and therefore the size of an empty batch. */
 export const recordBatchOverheadBytes = 61;
 /** The number of bytes needed to determine a batch's size and format. */
-export const headerUpToMagicBytes = 17;
+export const batchHeaderThroughMagicBytes = 17;
 const recordBytesMin = 14;
 
 const lengthAt = 8;
@@ -298,7 +298,7 @@ export function completeBatchSize(buffer: Buffer, position: number, end = buffer
   if (length < recordBytesMin) {
     throw corruptRecord(`Record size ${length} is less than the minimum record overhead (${recordBytesMin})`);
   }
-  if (remaining < headerUpToMagicBytes) return 0;
+  if (remaining < batchHeaderThroughMagicBytes) return 0;
   const magic = int8At(buffer, position + magicAt);
   if (magic < 0 || magic > 2) throw corruptRecord(`Invalid magic found in record: ${magic}`);
   return remaining < length + logOverheadBytes ? 0 : length + logOverheadBytes;

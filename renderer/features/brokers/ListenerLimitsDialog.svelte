@@ -8,7 +8,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import {
     listenerLimitConfigName,
-    type ListenerLimit,
+    type ListenerLimitKind,
     listenerLimits,
     nonControllerListenerNames,
     planLimitChanges,
@@ -26,11 +26,11 @@
   const listeners = $derived(nonControllerListenerNames(configs));
   let listener = $state('');
   let forAll = $state(false);
-  let values = $state<Record<ListenerLimit, number | null>>({ connections: null, newPerSecond: null });
+  let values = $state<Record<ListenerLimitKind, number | null>>({ connections: null, newPerSecond: null });
 
-  const configOf = (limit: ListenerLimit): ConfigView | undefined =>
+  const configOf = (limit: ListenerLimitKind): ConfigView | undefined =>
     configs.find(({ name }) => name === listenerLimitConfigName(listener, limit));
-  const valueOf = (limit: ListenerLimit): number | null => {
+  const valueOf = (limit: ListenerLimitKind): number | null => {
     const value = configOf(limit)?.value ?? null;
     return value === null ? null : Number(value);
   };

@@ -2,7 +2,7 @@
 
 import { predictEffects, resolveOutage } from '../../../main/contract/outage/predict-outage.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { toOutageInput } from '../../state/outage-input.ts';
+import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 
 /**
  * The predicted impact of losing one broker. The partition counts cover only the partitions whose ISR contains that
@@ -35,7 +35,7 @@ export type BrokerLossImpact = {
 
 /** Returns the predicted impact of losing the broker, or null if it is not running. */
 export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): BrokerLossImpact | null {
-  const cluster = toOutageInput(model);
+  const cluster = buildOutagePredictorInput(model);
   if (!cluster.brokers.some(({ id, isUp }) => id === brokerId && isUp)) return null;
   const { quorum, conditions } = resolveOutage(cluster, [{ kind: 'broker', id: brokerId }]);
   const counts = { moved: 0, leaderless: 0, mayBeLeaderless: 0, writesRefused: 0, shrunk: 0 };

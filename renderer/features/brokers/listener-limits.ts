@@ -6,10 +6,10 @@ export const listenerLimits = {
   connections: { config: 'max.connections', label: 'Connections' },
   newPerSecond: { config: 'max.connection.creation.rate', label: 'New connections per second' },
 } as const;
-export type ListenerLimit = keyof typeof listenerLimits;
+export type ListenerLimitKind = keyof typeof listenerLimits;
 
 /** Returns the config name of a listener's limit. Kafka expects the listener name in lower case. */
-export function listenerLimitConfigName(listener: string, limit: ListenerLimit): string {
+export function listenerLimitConfigName(listener: string, limit: ListenerLimitKind): string {
   return `listener.name.${listener.trim().toLowerCase()}.${listenerLimits[limit].config}`;
 }
 

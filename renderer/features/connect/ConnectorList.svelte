@@ -10,7 +10,7 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { hasConnectorFailure, readOnlyReason } from './connector-actions.ts';
+  import { hasConnectorFailure, connectorsReadOnlyReason } from './connector-actions.ts';
   import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
   import {
     markConnectorStateOutdated,
@@ -42,7 +42,7 @@
       ),
     ),
   );
-  const blocked = $derived(readOnlyReason(page));
+  const blocked = $derived(connectorsReadOnlyReason(page));
   let sort = $state<TableSortOrder | null>(null);
   let isCreating = $state(false);
 </script>

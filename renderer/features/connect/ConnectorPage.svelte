@@ -12,7 +12,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import Tabs from '../../ui/Tabs.svelte';
-  import { ConnectorActions, hasConnectorFailure, readOnlyReason } from './connector-actions.ts';
+  import { ConnectorActions, hasConnectorFailure, connectorsReadOnlyReason } from './connector-actions.ts';
   import { markConnectorStateOutdated } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorOffsets from './ConnectorOffsets.svelte';
@@ -40,7 +40,7 @@
   const reported = $derived(details?.connector.instance?.state);
   const isHalted = $derived(reported === 'PAUSED' || reported === 'STOPPED');
   const blocked = $derived(
-    readOnlyReason(page) ??
+    connectorsReadOnlyReason(page) ??
       (validateConnectorName(name) === null ? null : 'Connect’s REST API cannot address this name'),
   );
 

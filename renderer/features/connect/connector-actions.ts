@@ -3,10 +3,10 @@
 import type { ConnectorView } from '../../../main/contract/connect-views.ts';
 import type { InputOf } from '../../../main/contract/contract.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 
 /** Returns why the connectors cannot be changed, or null if they can. */
-export function readOnlyReason({ workspaces, router }: Page): string | null {
+export function connectorsReadOnlyReason({ workspaces, router }: ClusterPageState): string | null {
   const workspace = workspaces.find(router.route.workspace);
   if (workspace?.settings.kind === 'external' && workspace.settings.readOnly) return 'This connection is read-only';
   return workspace?.connect?.settings.readOnly === true ? 'These connectors are read-only' : null;
@@ -21,11 +21,11 @@ const stateChanges = {
 } as const;
 
 export class ConnectorActions {
-  readonly #page: Page;
+  readonly #page: ClusterPageState;
   readonly #refresh: () => void;
 
   /** `refresh` is called after every action, because Connect may have applied an action even if its request failed. */
-  constructor(page: Page, refresh: () => void) {
+  constructor(page: ClusterPageState, refresh: () => void) {
     this.#page = page;
     this.#refresh = refresh;
   }

@@ -6,7 +6,7 @@ import { RequestState } from '../../state/loaded.svelte.ts';
 
 const debounceMs = 400;
 
-export class LiveValidation extends RequestState<ConfigValidation> {
+export class LiveConnectorValidation extends RequestState<ConfigValidation> {
   /**
    * The config that was validated last. The validation result in `value`, or the error in `refusal`, belongs to this
    * config.

@@ -1,6 +1,6 @@
 <!-- The legend of a timeline, which explains its bars and point markers. -->
 <script lang="ts">
-  import { buildLaneLegend, markPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
+  import { buildLaneLegend, timelineSymbolSvgPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';
 
   const { lanes }: { lanes: readonly TimelineLane[] } = $props();
@@ -20,7 +20,7 @@
           style:color="var(--{tone === 'muted' ? 'text-3' : tone})"
         >
           {#if shape === 'bar'}<rect x="-7.5" y="-5" width="15" height="10" rx="2" />
-          {:else}<path d={markPaths[shape]} />{/if}
+          {:else}<path d={timelineSymbolSvgPaths[shape]} />{/if}
         </svg>{text}
       </li>
     {/each}

@@ -3,8 +3,8 @@
   events are also listed as text for screen readers.
 -->
 <script lang="ts">
-  import { markPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';
-  import type { TimelineLane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import { timelineSymbolSvgPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';
+  import type { TimelineLane, TimelineColor } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { observeSize } from '../../ui/observe-size.ts';
   import LaneLegend from './LaneLegend.svelte';
 
@@ -37,7 +37,7 @@
     const first = Math.ceil(fromMs / step);
     return Array.from({ length: Math.floor(toMs / step) - first + 1 }, (_, index) => ((first + index) * step) / 1000);
   });
-  const colour = (tone: LaneTone): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
+  const colour = (tone: TimelineColor): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
   const letterWidth = 6;
   const labelMax = Math.floor(labelWidth / letterWidth);
   /** Shortens a long label in the middle, as in `drill-…ents-12`, because the suffix distinguishes similar names. */
@@ -83,7 +83,7 @@
         {@const left = x(mark.atMs)}
         <g transform="translate({left} {top + 12})" style:color={colour(mark.tone)}>
           <title>{mark.text}</title>
-          <path d={markPaths[mark.shape]} fill="currentColor" />
+          <path d={timelineSymbolSvgPaths[mark.shape]} fill="currentColor" />
         </g>
       {/each}
       {#each spans as span, index (index)}

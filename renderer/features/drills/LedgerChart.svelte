@@ -1,14 +1,14 @@
 <!-- A stacked bar for each client that shows the outcomes of its records, such as written once, duplicated or lost. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { buildLedgerBars, ledgerChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';
+  import { buildRecordOutcomeBars, ledgerChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 </script>
 
 <figure>
   <figcaption>{ledgerChartTitle}</figcaption>
-  {#each buildLedgerBars(verdict) as { label, parts } (label)}
+  {#each buildRecordOutcomeBars(verdict) as { label, parts } (label)}
     <span>{label}</span>
     <span class="bar" aria-hidden="true">
       {#each parts as { text, tone, share } (text)}<i class={tone} style:width="{share * 100}%"></i>{/each}

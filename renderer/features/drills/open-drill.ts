@@ -1,10 +1,10 @@
 // Opens a chosen or dropped YAML file: a drill in the editor, or a project in the dialog that creates its cluster.
 
 import { isProjectFile } from '../../../main/contract/project-source.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 
 /** Opens a YAML file. `others` are the other files of the same drop, which a project file may refer to. */
-export function openYamlFile(page: Page, name: string, source: string, others: readonly File[] = []): void {
+export function openYamlFile(page: ClusterPageState, name: string, source: string, others: readonly File[] = []): void {
   const { drills, router, workspaceActions } = page;
   if (isProjectFile(name, source)) {
     return workspaceActions.open({ kind: 'project', project: { fileName: name, text: source, others } });

@@ -7,7 +7,12 @@ import { formatDuration, formatList, plural } from '../../text/format.ts';
 import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { computeReassignmentProgress, describeReassignmentProgress } from '../topics/partition-moves.ts';
-import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary } from '../../state/matrix-rows.ts';
+import {
+  type BrokerStatus,
+  brokerStatus,
+  summarizePartitions,
+  type TopicHealthSummary,
+} from '../../state/matrix-rows.ts';
 
 export type ClusterHeadline = {
   readonly sentence: string;
@@ -96,7 +101,9 @@ function brokersText(brokers: readonly BrokerView[]): string {
   );
 }
 
-function countPartitions({ partitions }: ClusterModel): Pick<TopicSummary, 'offline' | 'underReplicated' | 'refusing'> {
+function countPartitions({
+  partitions,
+}: ClusterModel): Pick<TopicHealthSummary, 'offline' | 'underReplicated' | 'refusing'> {
   const sum = { offline: 0, underReplicated: 0, refusing: 0 };
   for (const list of partitions.values()) {
     const { offline, underReplicated, refusing } = summarizePartitions(list);

@@ -4,7 +4,7 @@ import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts'
 import { eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import type { EventBurst } from '../../state/bursts.ts';
 
-export type EventRow =
+export type EventListRow =
   | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }
   | { readonly kind: 'fold'; readonly key: string; readonly bursts: readonly EventBurst[]; readonly isOpen: boolean };
 
@@ -36,8 +36,8 @@ export function foldRoutineEvents(
   bursts: readonly EventBurst[],
   readyWallMs: number,
   opened: ReadonlySet<string>,
-): readonly EventRow[] {
-  const rows: EventRow[] = [];
+): readonly EventListRow[] {
+  const rows: EventListRow[] = [];
   const add = (burst: EventBurst, isInFold: boolean) => rows.push({ kind: 'burst', key: burst.key, burst, isInFold });
   let run: EventBurst[] = [];
   const endRun = (): void => {

@@ -4,7 +4,7 @@
 import { predictEffects } from '../../../main/contract/outage/predict-outage.ts';
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { toOutageInput } from '../../state/outage-input.ts';
+import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 import type { NetworkLink } from './network-plan.ts';
 import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
@@ -33,7 +33,7 @@ export function predictNetworkEffects(
   model: ClusterModel,
   conditionOf: (link: NetworkLink) => LinkCondition,
 ): NetworkPrediction {
-  const cluster = toOutageInput(model);
+  const cluster = buildOutagePredictorInput(model);
   const ids = cluster.brokers.filter(({ isUp }) => isUp).map(({ id }) => id);
   // Two endpoints can communicate only if neither direction is cut, because a request and its response travel in
   // opposite directions.

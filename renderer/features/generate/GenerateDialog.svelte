@@ -2,7 +2,7 @@
 <script lang="ts">
   import * as v from 'valibot';
   import { untrack } from 'svelte';
-  import type { MessagePlan } from '../../../main/serde/generator/message-generator.ts';
+  import type { MessageGenerationPlan } from '../../../main/serde/generator/message-generator.ts';
   import { type KeySkew, keySkews } from '../../../main/serde/generator/key-skews.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
@@ -16,7 +16,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
-  import { skewChoices, skewDescriptions } from './generate-words.ts';
+  import { keySkewChoices, keySkewDescriptions } from './generate-words.ts';
   import { GenerateForm } from './generate-form.svelte.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
@@ -58,7 +58,7 @@
   async function start(): Promise<void> {
     const parts = form.plan;
     if (parts === null || perSecond === null) return;
-    const plan: MessagePlan = { ...parts, keyCount: keyCount ?? 1, skew, seed };
+    const plan: MessageGenerationPlan = { ...parts, keyCount: keyCount ?? 1, skew, seed };
     await generations.start({ topic, plan, perSecond, forMs: seconds === null ? null : seconds * 1000 });
     close();
   }
@@ -160,10 +160,10 @@
     <div class="wide">
       <ChoiceField
         label="Key distribution"
-        choices={skewChoices}
+        choices={keySkewChoices}
         value={skew}
         onchange={(value) => (skew = value)}
-        meaning={skewDescriptions[skew]}
+        meaning={keySkewDescriptions[skew]}
       />
     </div>
     <NumberField label="Messages per second" min={1} max={20_000} required bind:value={perSecond} />

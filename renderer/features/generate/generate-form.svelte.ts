@@ -4,7 +4,10 @@
 import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
-import type { MessagePlan, KeyOrValuePlan } from '../../../main/serde/generator/message-generator.ts';
+import type {
+  MessageGenerationPlan,
+  KeyOrValueGenerationPlan,
+} from '../../../main/serde/generator/message-generator.ts';
 import { fillTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { unseededRandom, SchemaWriter } from '../messages/produce/schema-writer.ts';
@@ -60,8 +63,8 @@ export class GenerateForm {
   );
 
   /** How keys and values will be generated, or null while a required schema is not loaded. */
-  readonly plan = $derived.by((): Pick<MessagePlan, 'key' | 'value'> | null => {
-    const value: KeyOrValuePlan | null =
+  readonly plan = $derived.by((): Pick<MessageGenerationPlan, 'key' | 'value'> | null => {
+    const value: KeyOrValueGenerationPlan | null =
       this.subject === null ? { kind: 'template', template: this.template } : schemaPlan(this.#value, this.message);
     const key = this.#keyPlan();
     return this.#isLoading || value === null || key === null ? null : { value, key };
@@ -117,7 +120,7 @@ export class GenerateForm {
     this.key = id === undefined ? 'number' : `field:${id}`;
   }
 
-  #keyPlan(): MessagePlan['key'] | null {
+  #keyPlan(): MessageGenerationPlan['key'] | null {
     if (this.key === 'none' || this.key === 'number') return { kind: this.key };
     if (this.key === 'schema') return schemaPlan(this.#keys, null);
     return { kind: 'field', field: this.key.slice('field:'.length) };
@@ -128,7 +131,7 @@ export class GenerateForm {
   }
 }
 
-function schemaPlan(writer: SchemaWriter | null, message: string | null): KeyOrValuePlan | null {
+function schemaPlan(writer: SchemaWriter | null, message: string | null): KeyOrValueGenerationPlan | null {
   if (writer === null) return null;
   const { id, kind, text } = writer.schema;
   return { kind: 'schema', schema: { id, kind, text }, message };

@@ -2,7 +2,7 @@
 
 import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
 
-export const skewChoices: readonly { readonly value: KeySkew; readonly label: string }[] = [
+export const keySkewChoices: readonly { readonly value: KeySkew; readonly label: string }[] = [
   { value: 'even', label: 'Even' },
   { value: 'some', label: 'Some hot keys' },
   { value: 'one', label: 'One hot key' },
@@ -10,7 +10,7 @@ export const skewChoices: readonly { readonly value: KeySkew; readonly label: st
 
 const share = `${hotKeyTrafficShare * 100} %`;
 
-export const skewDescriptions: Readonly<Record<KeySkew, string>> = {
+export const keySkewDescriptions: Readonly<Record<KeySkew, string>> = {
   even: 'All keys are equally frequent.',
   some: `${hotKeyCountBySkew.some} keys get ${share} of the messages.`,
   one: `One key gets ${share} of the messages, and so does its partition.`,

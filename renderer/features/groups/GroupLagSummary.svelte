@@ -12,7 +12,7 @@
     lagStatusStyles,
     timeBehindText,
     timeBehindTip,
-    unknownStatusMeaning,
+    unknownLagStatusTooltip,
   } from './lag-text.ts';
 
   type Props = {
@@ -27,7 +27,7 @@
     {
       label: 'Status',
       value: style?.word ?? unknown,
-      tip: style?.meaning ?? unknownStatusMeaning,
+      tip: style?.meaning ?? unknownLagStatusTooltip,
       tone: style?.tone === 'lost' || style?.tone === 'degraded' ? style.tone : undefined,
     },
     {

@@ -19,7 +19,7 @@
     lagStatusSortRank,
     timeBehindText,
     timeBehindTip,
-    unknownStatusMeaning,
+    unknownLagStatusTooltip,
   } from './lag-text.ts';
   import { LagTimesFeed } from './lag-times.svelte.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
@@ -59,7 +59,7 @@
   {#if group.status}
     {@const style = lagStatusStyles[group.status]}
     <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span data-tip={style.meaning}>{style.word}</span>
-  {:else}<span data-tip={unknownStatusMeaning}>{unknown}</span>{/if}
+  {:else}<span data-tip={unknownLagStatusTooltip}>{unknown}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
   {@const warning = listLagWarnings(group).join(' ')}

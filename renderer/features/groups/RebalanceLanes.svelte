@@ -1,14 +1,18 @@
 <!-- The timeline of one rebalance: the partitions that each member held over time, and those that were unassigned. -->
 <script lang="ts">
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
-  import { formatClock, formatDuration, plural } from '../../text/format.ts';
+  import { formatTimeOfDayWithMillis, formatDuration, plural } from '../../text/format.ts';
   import {
     diagramTimeAxis,
     overlapsDiagram,
     isWithinTimeRange,
     type RebalanceDiagram,
   } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
-  import type { OwnershipSpan, MemberLane, Rebalance } from '../../../main/rehearsal/timeline/rebalances.ts';
+  import type {
+    OwnershipSpan,
+    MemberOwnershipHistory,
+    Rebalance,
+  } from '../../../main/rehearsal/timeline/rebalances.ts';
 
   type Props = { picture: RebalanceDiagram; rebalance: Rebalance };
   const { picture, rebalance }: Props = $props();
@@ -32,9 +36,9 @@
     return percent < 9 ? `${count}` : plural(count, 'partition');
   }
 
-  function tipOf(lane: MemberLane, holding: OwnershipSpan): string {
-    const until = holding.toMs === null ? 'still' : `until ${formatClock(holding.toMs)}`;
-    return `${lane.name} held ${plural(holding.count, 'partition')}: ${partitionsText(holding.partitions)}\nfrom ${formatClock(holding.fromMs)} ${until}, epoch ${holding.epoch}`;
+  function tipOf(lane: MemberOwnershipHistory, holding: OwnershipSpan): string {
+    const until = holding.toMs === null ? 'still' : `until ${formatTimeOfDayWithMillis(holding.toMs)}`;
+    return `${lane.name} held ${plural(holding.count, 'partition')}: ${partitionsText(holding.partitions)}\nfrom ${formatTimeOfDayWithMillis(holding.fromMs)} ${until}, epoch ${holding.epoch}`;
   }
 </script>
 

@@ -12,13 +12,13 @@
   import { layOutRebalanceDiagram } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
   import {
     longestUnownedMs,
-    type MemberLane,
+    type MemberOwnershipHistory,
     movedPartitionCount,
     type PartitionMove,
     type Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
 
-  type Props = { rebalance: Rebalance; lanes: readonly MemberLane[] };
+  type Props = { rebalance: Rebalance; lanes: readonly MemberOwnershipHistory[] };
   const { rebalance, lanes }: Props = $props();
   const { router } = getPage();
   const model = getModel();

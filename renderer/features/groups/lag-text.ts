@@ -41,7 +41,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
   },
 };
 
-export const unknownStatusMeaning = 'Not known: the lag is incomplete, or too few commits have been observed.';
+export const unknownLagStatusTooltip = 'Not known: the lag is incomplete, or too few commits have been observed.';
 
 export function lagStatusSortRank(status: GroupStatus | null = null): number | null {
   return status === null ? null : Object.keys(lagStatusStyles).indexOf(status);

@@ -1,6 +1,6 @@
 <!-- Shows one finding of the health check, with its consequences, the suggested fix and the affected resources. -->
 <script lang="ts">
-  import { checkNames, type Finding } from '../../../main/contract/findings.ts';
+  import { healthCheckNames, type Finding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { whyNotRehearsable } from '../../../main/contract/rehearsal-views.ts';
   import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
@@ -33,7 +33,7 @@
   <div class="summary">
     <header>
       <p class="caption">
-        <StateGlyph shape={level.shape} tone={level.tone} size={10} />{level.label} · {checkNames[finding.check]}
+        <StateGlyph shape={level.shape} tone={level.tone} size={10} />{level.label} · {healthCheckNames[finding.check]}
       </p>
       <h2>{finding.title}</h2>
     </header>

@@ -1,6 +1,6 @@
 <!-- Lists the findings of a health check, most severe first, beside the details of the selected finding. -->
 <script lang="ts">
-  import { checkNames, findingLevels, type CheckReport } from '../../../main/contract/findings.ts';
+  import { healthCheckNames, findingLevels, type HealthCheckReport } from '../../../main/contract/findings.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -10,7 +10,7 @@
   import { findingLevelStyles } from './health-styles.ts';
 
   type Props = {
-    report: CheckReport;
+    report: HealthCheckReport;
     /** Whether the cluster has changed since the check. If so, the tab must not present the old result as current. */
     isOutdated: boolean;
     /** Runs the check again. Null while a check is in progress. */
@@ -65,7 +65,7 @@
                 >
                   <StateGlyph {shape} {tone} size={10} />
                   <span class="title">{title}</span>
-                  <span class="check">{checkNames[check]}</span>
+                  <span class="check">{healthCheckNames[check]}</span>
                 </button>
               </li>
             {/each}

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
-  import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+  import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
   import { describePrediction, targetName } from '../../../main/rehearsal/timeline/check-words.ts';
@@ -19,7 +19,7 @@
   type Props = { shape: ClusterShape; targets: readonly OutageTarget[]; onclear: () => void };
   const { shape, targets, onclear }: Props = $props();
 
-  const cluster = $derived(toOutageCluster(shape));
+  const cluster = $derived(toClusterBeforeOutage(shape));
   const prediction = $derived(predictOutage(cluster, targets));
   const tiles = $derived.by((): MetricTile[] => {
     const { quorumLost, already, unknown } = prediction;

@@ -3,14 +3,14 @@
   treats it as down.
 -->
 <script lang="ts">
-  import type { OutageBroker } from '../../../main/contract/outage/outage-cluster.ts';
+  import type { BrokerBeforeOutage } from '../../../main/contract/outage/outage-cluster.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { groupBy } from '../../../main/core/group-by.ts';
   import { compareNames } from '../../text/name-order.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
-    brokers: readonly OutageBroker[];
+    brokers: readonly BrokerBeforeOutage[];
     targets: readonly OutageTarget[];
     ontoggle: (target: OutageTarget) => void;
   };

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
-  import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+  import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
   import { predictEachOutage } from '../../../main/contract/outage/outage-table.ts';
   import { brokersOfTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
@@ -16,12 +16,12 @@
   import OutageResult from './OutageResult.svelte';
   import RestartTable from './RestartTable.svelte';
   import TargetPicker from './TargetPicker.svelte';
-  import { parseOutageTargetsParameter, toggleTarget, formatOutageTargetsParameter } from './what-if-address.ts';
+  import { parseOutageTargetsParameter, toggleOutageTarget, formatOutageTargetsParameter } from './what-if-address.ts';
 
   const { shape }: { shape: ClusterShape } = $props();
   const { router } = getPage();
 
-  const cluster = $derived(toOutageCluster(shape));
+  const cluster = $derived(toClusterBeforeOutage(shape));
   const rows = $derived(predictEachOutage(cluster));
   const without = $derived(router.query('without'));
   const parsedTargets = $derived(parseOutageTargetsParameter(without));
@@ -37,7 +37,7 @@
     router.setQuery({ tab: 'what-if', without: formatOutageTargetsParameter(next) });
 </script>
 
-<TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleTarget(targets, target))} />
+<TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleOutageTarget(targets, target))} />
 <SplitPane bind:size={resultWidth} least={360} leastFirst={360} label="Width of the prediction">
   {#snippet first()}
     <RestartTable

@@ -2,14 +2,14 @@
 // apply it.
 
 import type { Finding } from '../../../main/contract/findings.ts';
-import type { Query, ScreenName } from '../../state/route.ts';
+import type { RouteQuery, ScreenName } from '../../state/route.ts';
 import type { ReassignmentDialogTarget } from '../../state/screen.svelte.ts';
 
-export type FixPage = {
+export type ConfigFixLink = {
   readonly label: string;
   readonly screen: ScreenName;
   readonly path: readonly string[];
-  readonly query: Query;
+  readonly query: RouteQuery;
 };
 
 /**
@@ -27,11 +27,11 @@ export function reassignmentForFix({ fix }: Finding): ReassignmentDialogTarget |
 }
 
 /** Returns a link for each topic config that the fix changes. The link opens the editor for that config. */
-export function configPagesForFix({ fix }: Finding): FixPage[] {
+export function configPagesForFix({ fix }: Finding): ConfigFixLink[] {
   return fix.actions.flatMap((action) =>
     action.kind !== 'set-topic-settings'
       ? []
-      : Object.entries(action.settings).map(([config, value]): FixPage => ({
+      : Object.entries(action.settings).map(([config, value]): ConfigFixLink => ({
           label: `Set ${config} to ${value} on ${action.topic}…`,
           screen: 'topics',
           path: [action.topic],

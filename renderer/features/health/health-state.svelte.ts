@@ -4,13 +4,13 @@
 
 import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import type { CheckReport } from '../../../main/contract/findings.ts';
+import type { HealthCheckReport } from '../../../main/contract/findings.ts';
 import { RequestState } from '../../state/loaded.svelte.ts';
 
 type Snapshot<Value> = { readonly value: Value; readonly fingerprint: number };
 
 export class HealthState {
-  readonly check = new RequestState<Snapshot<CheckReport>>();
+  readonly check = new RequestState<Snapshot<HealthCheckReport>>();
   /**
    * The cluster layout from which outages are predicted. It has its own request, so that it can be refreshed after
    * every cluster change. The full health check is too slow for that, because it waits between two samples.

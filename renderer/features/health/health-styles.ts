@@ -12,7 +12,7 @@ export const findingLevelStyles: Readonly<Record<FindingLevel, Style>> = {
   info: { label: 'Info', shape: 'hollow-diamond', tone: 'muted' },
 };
 
-export const verdictGlyphs: Readonly<Record<OutageTableRow['verdict'], Omit<Style, 'label'>>> = {
+export const restartVerdictGlyphs: Readonly<Record<OutageTableRow['verdict'], Omit<Style, 'label'>>> = {
   safe: { shape: 'disc', tone: 'ok' },
   unsafe: { shape: 'cross', tone: 'lost' },
   unknown: { shape: 'half', tone: 'degraded' },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterShape, groupShape, topicShape } from '../../../main/contract/cluster-shape.test-kit.ts';
-import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
 import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
 import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
@@ -32,7 +32,7 @@ test('the replication fingerprint changes with the ISR or min.insync.replicas, b
 test('listAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
   const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
-  const rows = listAffectedByOutage(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
+  const rows = listAffectedByOutage(predictOutage(toClusterBeforeOutage(shape), [{ kind: 'broker', id: 1 }])).flatMap(
     (list) => list.rows,
   );
   expect(rows.map((row) => [routeForAffectedItem(row), row.note])).toEqual([

@@ -27,7 +27,7 @@ export function parseOutageTargetsParameter(text: string): {
   };
 }
 
-export function toggleTarget(targets: readonly OutageTarget[], target: OutageTarget): OutageTarget[] {
+export function toggleOutageTarget(targets: readonly OutageTarget[], target: OutageTarget): OutageTarget[] {
   const others = targets.filter((each) => formatOutageTarget(each) !== formatOutageTarget(target));
   return others.length < targets.length ? others : [...targets, target];
 }

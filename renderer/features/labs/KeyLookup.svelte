@@ -10,7 +10,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatList, plural } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
-  import { memberName } from './flow-picture.ts';
+  import { labConsumerName } from './flow-picture.ts';
 
   type Props = { setup: KeyLabSetup; keys: readonly HashedKey[]; cured: KeyLabLayout };
   const { setup, keys, cured }: Props = $props();
@@ -21,7 +21,7 @@
     const partitions = findPartitionsForKey(setup, keys, layout, key);
     if (partitions.length === 0) return 'any partition';
     const owners = computeRangeAssignment(layout);
-    const members = [...new Set(partitions.map((partition) => memberName(owners[partition] ?? 0)))];
+    const members = [...new Set(partitions.map((partition) => labConsumerName(owners[partition] ?? 0)))];
     const who = members.length > 2 ? plural(members.length, 'consumer') : formatList(members);
     return `partition${partitions.length === 1 ? '' : 's'} ${formatPartitionRanges(partitions)}, ${who}`;
   }

@@ -13,7 +13,7 @@
   import { suggestMoreConsumers, describeLayoutDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { parameterRanges, readProposedKeyLabLayout, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
+  import { keyLabParameterRanges, readProposedKeyLabLayout, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -43,7 +43,7 @@
   const cheaper = $derived.by(() => {
     const fix =
       fixedLayout.keying.kind === 'composite' && setup.brokers === undefined
-        ? findRequiredConsumerCount(setup, keys, fixedLayout, parameterRanges.members[1])
+        ? findRequiredConsumerCount(setup, keys, fixedLayout, keyLabParameterRanges.members[1])
         : null;
     if (fix === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${fix.members}` });

@@ -13,7 +13,7 @@
     readHotKeysText,
     readKeyDistributionKind,
     readNumericParameter,
-    parameterRanges,
+    keyLabParameterRanges,
     type KeyDistributionKind,
   } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
@@ -62,8 +62,8 @@
       <input
         type="range"
         aria-label="Exponent"
-        min={parameterRanges.exponent[0]}
-        max={parameterRanges.exponent[1]}
+        min={keyLabParameterRanges.exponent[0]}
+        max={keyLabParameterRanges.exponent[1]}
         step="0.05"
         value={exponent}
         oninput={(event) => router.setQuery({ exponent: event.currentTarget.value })}

@@ -17,7 +17,7 @@ export type PartitionFlowRow = {
 };
 
 /** A consumer or a broker, drawn beside its partitions. */
-export type FlowBlock = {
+export type FlowDiagramConsumerOrBroker = {
   readonly name: string;
   /**
    * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A computed load
@@ -40,10 +40,10 @@ export type FlowDiagramData = {
   readonly rows: readonly PartitionFlowRow[];
   /** Whether the blocks represent the partitions' consumers or the brokers that lead them. */
   readonly side: 'Consumers' | 'Brokers';
-  readonly blocks: readonly FlowBlock[];
+  readonly blocks: readonly FlowDiagramConsumerOrBroker[];
 };
 
-export const memberName = (member: number): string => `worker-${member + 1}`;
+export const labConsumerName = (member: number): string => `worker-${member + 1}`;
 
 export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribution): FlowDiagramData {
   const { perSecond } = setup;
@@ -55,7 +55,7 @@ export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribu
   if (setup.brokers !== undefined)
     return groupByLeader(load, rows, new Map(brokers.map(({ id, utilisation }) => [id, utilisation])));
   const members = load.members.map(({ member, partitions, share, utilisation }) => ({
-    name: memberName(member),
+    name: labConsumerName(member),
     busyShare: utilisation,
     perSecond: share * perSecond,
     lag: null,
@@ -105,7 +105,7 @@ function groupByLeader(
   busyShares: ReadonlyMap<number, number | null>,
 ): FlowDiagramData {
   const rows = partitions.toSorted((a, b) => (a.leader ?? -1) - (b.leader ?? -1));
-  const blocks = [...busyShares].map(([id, busyShare]): FlowBlock => {
+  const blocks = [...busyShares].map(([id, busyShare]): FlowDiagramConsumerOrBroker => {
     const led = rows.filter(({ leader }) => leader === id);
     return {
       name: `Broker ${id}`,

@@ -26,7 +26,7 @@ const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes
 const brokersMax = 3;
 
 /** The minimum, maximum and default of each numeric parameter. */
-export const parameterRanges = {
+export const keyLabParameterRanges = {
   keys: [1, 50_000, 2000],
   exponent: [0, 3, 1],
   rate: [1, 2000, 400],
@@ -38,7 +38,7 @@ export const parameterRanges = {
   /** Each broker's bandwidth towards clients, in kB/s. */
   link: [100, 100_000, 400],
 } as const satisfies Readonly<Record<string, readonly [number, number, number]>>;
-export type NumericParameterName = keyof typeof parameterRanges;
+export type NumericParameterName = keyof typeof keyLabParameterRanges;
 
 type Query = (name: string) => string;
 const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
@@ -59,7 +59,7 @@ export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): rea
 
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
-  const [least, most, usual] = parameterRanges[name];
+  const [least, most, usual] = keyLabParameterRanges[name];
   const first = (isHotBrokerCase(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));

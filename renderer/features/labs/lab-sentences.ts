@@ -11,7 +11,7 @@ import {
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
-import { brokerBandwidthUtilization, bandwidthSaturationThreshold, memberName } from './flow-picture.ts';
+import { brokerBandwidthUtilization, bandwidthSaturationThreshold, labConsumerName } from './flow-picture.ts';
 
 const namedMax = 3;
 
@@ -26,7 +26,7 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
   if (busiest.utilisation <= 1)
     return `No consumer is busy for more than ${formatPercent(busiest.utilisation)} of its time: lag stays near zero.`;
   const behind = Math.round(busiest.share * perSecond * (1 - 1 / busiest.utilisation));
-  const falls = `${memberName(busiest.member)} needs ${formatPercent(busiest.utilisation)} of its time and falls behind by ${plural(behind, 'record')} per second`;
+  const falls = `${labConsumerName(busiest.member)} needs ${formatPercent(busiest.utilisation)} of its time and falls behind by ${plural(behind, 'record')} per second`;
   if (all >= members.length) return `${falls}; all of them together are too slow.`;
   return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
 }

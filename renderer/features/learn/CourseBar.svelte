@@ -11,7 +11,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { beginStep, courseSteps, describeStep, nextUnfinishedStep } from './course-progress.ts';
+  import { beginCourseStep, courseSteps, describeCourseStep, nextUnfinishedStep } from './course-progress.ts';
 
   const page = getPage();
   const { cluster, drills, preferences, router } = page;
@@ -33,7 +33,7 @@
     if (kind === 'exercise') preferences.setCourseStepDone(id, true);
     const next = nextUnfinishedStep((each) => each === id || preferences.isCourseStepDone(each), id);
     if (next?.lesson === current.lesson) {
-      beginStep(page, next.step);
+      beginCourseStep(page, next.step);
       return;
     }
     // The next unfinished step, if there is one, is in another lesson. Open the Learn screen instead of that step, so
@@ -45,7 +45,7 @@
 
 {#if current && router.route.screen !== 'learn'}
   {@const { step, lesson, lessonNumber } = current}
-  {@const { title, task } = describeStep(step, library.value ?? [])}
+  {@const { title, task } = describeCourseStep(step, library.value ?? [])}
   {@const isDone = preferences.isCourseStepDone(step.id)}
   <section class="course" aria-label="Course">
     <GraduationCap size={16} />

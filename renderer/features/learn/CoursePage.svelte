@@ -7,7 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { beginStep, courseSteps, nextUnfinishedStep } from './course-progress.ts';
+  import { beginCourseStep, courseSteps, nextUnfinishedStep } from './course-progress.ts';
   import LessonView from './LessonView.svelte';
 
   const { drills }: { drills: readonly DrillSummary[] } = $props();
@@ -42,7 +42,7 @@
   {/if}
   {#if next}
     {@const step = next}
-    <Button look="primary" onclick={() => beginStep(page, step)}
+    <Button look="primary" onclick={() => beginCourseStep(page, step)}
       >{doneCount === 0 && step === courseSteps[0]?.step ? 'Start the course' : 'Continue the course'}</Button
     >
   {:else}

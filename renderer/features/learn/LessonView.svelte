@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import { beginStep, describeStep } from './course-progress.ts';
+  import { beginCourseStep, describeCourseStep } from './course-progress.ts';
   import { distinctTermsIn } from './find-terms.ts';
 
   type Props = { lesson: Lesson; number: number; drills: readonly DrillSummary[] };
@@ -27,7 +27,7 @@
   <h3>Steps</h3>
   <ol class="steps">
     {#each lesson.steps as step (step.id)}
-      {@const { title, task } = describeStep(step, drills)}
+      {@const { title, task } = describeCourseStep(step, drills)}
       <li>
         <input
           type="checkbox"
@@ -40,7 +40,7 @@
           <Badge>{step.kind}</Badge>
           <p>{task}</p>
         </div>
-        <Button size="small" aria-label="Open: {title}" onclick={() => beginStep(page, step)}>Open</Button>
+        <Button size="small" aria-label="Open: {title}" onclick={() => beginCourseStep(page, step)}>Open</Button>
       </li>
     {/each}
   </ol>
@@ -48,7 +48,7 @@
     <h3>Further drills</h3>
     <ul class="links">
       {#each lesson.furtherDrills as id (id)}
-        <li><a href={router.href('drills', [id])}>{describeStep({ kind: 'drill', id }, drills).title}</a></li>
+        <li><a href={router.href('drills', [id])}>{describeCourseStep({ kind: 'drill', id }, drills).title}</a></li>
       {/each}
     </ul>
   {/if}

@@ -1,121 +1,125 @@
 // The glossary's terms for producers, consumers, connections, access control and schemas. The config defaults that they
 // mention are those of Apache Kafka 4.3.1.
 
-import { drillLink, everydayTerm, places, term } from './glossary-term.ts';
+import { drillLink, defineCommonTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
 
 export const producerTerms = [
-  everydayTerm('Producer', places.presets, 'A client that writes records to the leaders of partitions.'),
-  term(
+  defineCommonTerm(
+    'Producer',
+    glossaryLinkTargets.presets,
+    'A client that writes records to the leaders of partitions.',
+  ),
+  defineTerm(
     'acks|acknowledgement|acknowledged',
     drillLink('acks-one-loses'),
     'The producer setting that decides when a write counts as successful: once it is sent (0), once the leader has it (1), or once all in-sync replicas have it (all, the default).',
   ),
-  term(
+  defineTerm(
     'linger.ms|linger',
-    places.presets,
+    glossaryLinkTargets.presets,
     'How long a producer waits for more records before it sends a batch that is not full (5 ms by default in the Java client).',
   ),
-  term(
+  defineTerm(
     'batch.size',
-    places.presets,
+    glossaryLinkTargets.presets,
     'The size in bytes up to which a producer collects records for one partition in a batch (16,384 by default in the Java client).',
   ),
-  term(
+  defineTerm(
     'Compression|compression.type|codec',
-    places.presets,
+    glossaryLinkTargets.presets,
     'The encoding of a whole batch with gzip, snappy, lz4 or zstd, which brokers by default store as the producer sent it.',
   ),
-  term(
+  defineTerm(
     'Idempotence|idempotent|enable.idempotence',
     drillLink('lost-answers'),
     'The numbering of a producer’s batches, by which the leader recognizes a retry and does not append it twice.',
   ),
-  term(
+  defineTerm(
     'Producer id|producer epoch',
-    places.producerState,
+    glossaryLinkTargets.producerState,
     'The number that identifies an idempotent producer in its batches, together with an epoch that invalidates its earlier sessions.',
   ),
-  term(
+  defineTerm(
     'Sequence number|last sequence|base sequence',
-    places.producerState,
+    glossaryLinkTargets.producerState,
     'An idempotent producer’s count of its records for one partition, by which the leader detects duplicates and gaps.',
   ),
-  term(
+  defineTerm(
     'max.in.flight.requests.per.connection',
-    places.presets,
+    glossaryLinkTargets.presets,
     'How many unanswered requests a producer may have per broker, at most five with idempotence.',
   ),
-  term(
+  defineTerm(
     'request.timeout.ms|request timeout',
     drillLink('late-request'),
     'How long a client waits for a response before it retries or fails, although the broker may still carry out the request.',
   ),
-  term(
+  defineTerm(
     'delivery.timeout.ms',
-    places.presets,
+    glossaryLinkTargets.presets,
     'The total time that a producer spends on a record, including retries, before it reports a failure (two minutes by default).',
   ),
-  term(
+  defineTerm(
     'Partitioner|murmur2',
-    places.keyLab,
+    glossaryLinkTargets.keyLab,
     'The part of a producer that chooses a record’s partition, in the Java client by the murmur2 hash of the key modulo the partition count, or batch by batch if there is no key.',
   ),
-  term(
+  defineTerm(
     'Key skew|hot key|hot partition|hottest partition',
-    places.keyLab,
+    glossaryLinkTargets.keyLab,
     'An uneven load that arises because all records of a popular key go to one partition, with one leader and one consumer per group.',
   ),
-  term(
+  defineTerm(
     'Composite key',
     drillLink('hot-broker'),
     'A key extended by a suffix, which spreads a hot key over several partitions and gives up the order among its records.',
   ),
-  term(
+  defineTerm(
     'At most once|at-most-once',
-    places.deliveryLab,
+    glossaryLinkTargets.deliveryLab,
     'The guarantee that a record is never processed twice, although a failure may lose it.',
   ),
-  term(
+  defineTerm(
     'At least once|at-least-once',
-    places.deliveryLab,
+    glossaryLinkTargets.deliveryLab,
     'The guarantee that a record is never lost, although a failure may cause it to be processed twice.',
   ),
-  term(
+  defineTerm(
     'Exactly once|exactly-once',
     drillLink('delivery-semantics'),
     'The guarantee that each input affects the output in Kafka once, achieved by committing outputs and offsets in one transaction.',
   ),
-  term(
+  defineTerm(
     'Transaction',
-    places.transactions,
+    glossaryLinkTargets.transactions,
     'Writes to one or more partitions, and optionally a group’s offsets, that are committed or aborted together.',
   ),
-  term(
+  defineTerm(
     'Transactional id|transactional.id',
-    places.transactions,
+    glossaryLinkTargets.transactions,
     'A producer’s stable name, by which a new instance fences the previous one and ends its open transaction.',
   ),
-  term(
+  defineTerm(
     'Control record|transaction marker|control batch',
-    places.segments,
+    glossaryLinkTargets.segments,
     'A record that Kafka writes itself and applications never receive, such as the marker that commits or aborts a transaction in a partition.',
   ),
-  term(
+  defineTerm(
     'Last stable offset|LSO',
-    places.transactions,
+    glossaryLinkTargets.transactions,
     'The first offset of the oldest open transaction, or else the high watermark, and so the limit for read_committed consumers.',
   ),
-  term(
+  defineTerm(
     'Isolation level|isolation.level|read_committed|read_uncommitted',
     drillLink('delivery-semantics'),
     'The consumer setting that either hides records of open and aborted transactions (read_committed) or returns them (read_uncommitted, the Java client’s default).',
   ),
-  term(
+  defineTerm(
     'Hanging transaction',
-    places.transactions,
+    glossaryLinkTargets.transactions,
     'A transaction that is open in a partition but that its coordinator will never end, which blocks read_committed consumers there.',
   ),
-  term(
+  defineTerm(
     'Zombie',
     drillLink('zombie-fenced'),
     'A process that was presumed dead and replaced, but resumes and tries to continue its work.',
@@ -123,93 +127,93 @@ export const producerTerms = [
 ];
 
 export const consumerTerms = [
-  everydayTerm(
+  defineCommonTerm(
     'Consumer',
-    places.groups,
+    glossaryLinkTargets.groups,
     'A client that fetches records from partitions, starting at an offset that it controls.',
   ),
-  everydayTerm(
+  defineCommonTerm(
     'Consumer group|group',
-    places.groups,
+    glossaryLinkTargets.groups,
     'Consumers with the same group id, which divide the partitions so that each is read by one member at a time.',
   ),
-  everydayTerm('Member', places.groups, 'One consumer in a group.'),
-  term(
+  defineCommonTerm('Member', glossaryLinkTargets.groups, 'One consumer in a group.'),
+  defineTerm(
     'Share group',
-    places.groups,
+    glossaryLinkTargets.groups,
     'A group whose members can read the same partition and acknowledge records individually, as from a queue.',
   ),
-  term(
+  defineTerm(
     'Coordinator|group coordinator|transaction coordinator',
-    places.groups,
+    glossaryLinkTargets.groups,
     'The broker that manages a group or a transactional id, because it leads the internal partition that stores its state.',
   ),
-  term(
+  defineTerm(
     'Committed offset|offset commit',
-    places.groups,
+    glossaryLinkTargets.groups,
     'The offset of the next record that a group should read in a partition, stored so that a new owner can continue there.',
   ),
-  term(
+  defineTerm(
     'Lag',
-    places.groups,
+    glossaryLinkTargets.groups,
     'The number of offsets by which a reader is behind the end of the log, measured from a group’s committed offset or from a follower’s log end.',
   ),
-  term(
+  defineTerm(
     'Rebalance|rebalancing|PreparingRebalance|CompletingRebalance',
-    places.rebalanceLab,
+    glossaryLinkTargets.rebalanceLab,
     'The redistribution of partitions in a group after its members, their subscriptions or the partitions have changed.',
   ),
-  term(
+  defineTerm(
     'Assignor|assignment',
-    places.rebalanceLab,
+    glossaryLinkTargets.rebalanceLab,
     'The algorithm, such as range or cooperative-sticky, that computes which member of a group reads which partitions.',
   ),
-  term(
+  defineTerm(
     'Eager rebalance|eager',
     drillLink('consumer-crash-eager'),
     'A rebalance in which every member gives up all its partitions before any are assigned again.',
   ),
-  term(
+  defineTerm(
     'Cooperative rebalance|cooperative|cooperative-sticky',
     drillLink('consumer-crash-cooperative'),
     'A rebalance in which members give up only the partitions that move, and keep reading the others.',
   ),
-  term(
+  defineTerm(
     'KIP-848|consumer protocol',
     drillLink('consumer-crash-kip848'),
     'The group protocol in which the coordinator computes the assignment and hands it out through heartbeats, without a group-wide pause.',
   ),
-  term(
+  defineTerm(
     'Generation',
-    places.groups,
+    glossaryLinkTargets.groups,
     'A number that rises with each rebalance of a classic group, by which the coordinator rejects commits from outdated members.',
   ),
-  term(
+  defineTerm(
     'Static membership|static id|group.instance.id',
-    places.groups,
+    glossaryLinkTargets.groups,
     'A fixed member identity, which lets a consumer restart within its session timeout and keep its partitions without a rebalance.',
   ),
-  term(
+  defineTerm(
     'auto.offset.reset',
     drillLink('offset-reset'),
     'The setting that decides where a consumer starts if it has no valid committed offset, by default at the end of the log (latest).',
   ),
-  term(
+  defineTerm(
     'Auto-commit|enable.auto.commit',
     drillLink('auto-commit'),
     'The consumer’s periodic commit of the offsets of records that it has returned to the application, whether or not they were processed.',
   ),
-  term(
+  defineTerm(
     'max.poll.interval.ms',
     drillLink('poll-interval'),
     'The longest time between two polls before a consumer counts as failed and loses its partitions (five minutes by default).',
   ),
-  term(
+  defineTerm(
     'Poison record',
     drillLink('poison-record'),
     'A record that makes every consumer fail, and so blocks its partition until the application skips it.',
   ),
-  term(
+  defineTerm(
     'Dead letter topic|dead letter',
     drillLink('poison-record'),
     'An ordinary topic to which an application writes the records that it can’t process, so that it can continue.',
@@ -217,97 +221,105 @@ export const consumerTerms = [
 ];
 
 export const accessTerms = [
-  term(
+  defineTerm(
     'Bootstrap servers|bootstrap|bootstrap.servers',
-    places.connect,
+    glossaryLinkTargets.connect,
     'The addresses that a client contacts first, to learn the addresses of all brokers.',
   ),
-  term(
+  defineTerm(
     'Listener',
-    places.brokers,
+    glossaryLinkTargets.brokers,
     'A named address and security protocol on which a broker or controller accepts connections.',
   ),
-  term(
+  defineTerm(
     'Client id|client.id',
-    places.requests,
+    glossaryLinkTargets.requests,
     'A name that a client sends with each request, used in logs, metrics and quotas but not for authentication.',
   ),
-  everydayTerm('Produce', places.requests, 'The request with which a producer sends batches to a leader.'),
-  everydayTerm(
+  defineCommonTerm(
+    'Produce',
+    glossaryLinkTargets.requests,
+    'The request with which a producer sends batches to a leader.',
+  ),
+  defineCommonTerm(
     'Fetch',
-    places.requests,
+    glossaryLinkTargets.requests,
     'The request with which consumers and followers read batches from an offset onwards.',
   ),
-  term(
+  defineTerm(
     'NOT_LEADER_OR_FOLLOWER',
     drillLink('leader-crash'),
     'The error of a broker that can’t serve a partition in the requested role, after which the client finds the current leader and retries.',
   ),
-  term(
+  defineTerm(
     'NOT_ENOUGH_REPLICAS',
     drillLink('min-isr-refuses'),
     'The error with which a leader rejects an acks=all write, without appending it, while the ISR is smaller than min.insync.replicas.',
   ),
-  term(
+  defineTerm(
     'Quota',
-    places.quotas,
+    glossaryLinkTargets.quotas,
     'A limit per broker on the rate of bytes, request time or partition changes of a user or client id.',
   ),
-  term(
+  defineTerm(
     'Throttle|throttled|throttling',
-    places.quotas,
+    glossaryLinkTargets.quotas,
     'The delay that a broker imposes on a client that exceeds its quota, or a limit on the rate of replication during a reassignment.',
   ),
-  term('Principal', places.acls, 'The identity of a client after authentication, such as User:alice.'),
-  term(
+  defineTerm(
+    'Principal',
+    glossaryLinkTargets.acls,
+    'The identity of a client after authentication, such as User:alice.',
+  ),
+  defineTerm(
     'ACL|access control list',
-    places.acls,
+    glossaryLinkTargets.acls,
     'A rule that allows or denies a principal an operation on a resource, such as reading a topic.',
   ),
-  term(
+  defineTerm(
     'SASL',
-    places.users,
+    glossaryLinkTargets.users,
     'The framework with which clients log in to Kafka, through a mechanism such as PLAIN, SCRAM or OAUTHBEARER.',
   ),
-  term(
+  defineTerm(
     'SCRAM|SCRAM-SHA-256|SCRAM-SHA-512',
-    places.users,
+    glossaryLinkTargets.users,
     'A SASL mechanism in which a client proves that it knows a password without sending it.',
   ),
-  term('PLAINTEXT', places.connect, 'The security protocol without encryption or authentication.'),
-  term(
+  defineTerm('PLAINTEXT', glossaryLinkTargets.connect, 'The security protocol without encryption or authentication.'),
+  defineTerm(
     'TLS|SSL',
-    places.connect,
+    glossaryLinkTargets.connect,
     'The encryption of connections, called SSL in Kafka’s settings, which can also authenticate a client by its certificate.',
   ),
-  term(
+  defineTerm(
     'Kafka Connect',
-    places.connectors,
+    glossaryLinkTargets.connectors,
     'Kafka’s framework for copying data between topics and other systems, which runs in worker processes apart from the brokers.',
   ),
-  term(
+  defineTerm(
     'Connector',
-    places.connectors,
+    glossaryLinkTargets.connectors,
     'A Kafka Connect job that copies data into topics (a source) or out of them (a sink), and divides that work into tasks.',
   ),
-  term(
+  defineTerm(
     'Schema registry',
-    places.schemas,
+    glossaryLinkTargets.schemas,
     'A service beside Kafka, not part of it, that stores the schemas of keys and values and gives each an id.',
   ),
-  everydayTerm(
+  defineCommonTerm(
     'Schema|schema id',
-    places.schemas,
+    glossaryLinkTargets.schemas,
     'The definition of a key’s or value’s structure, to which a record usually refers by a registry id in its first bytes.',
   ),
-  term(
+  defineTerm(
     'Subject',
-    places.schemas,
+    glossaryLinkTargets.schemas,
     'The name under which a schema registry keeps the versions of a schema, by default the topic’s name plus -key or -value.',
   ),
-  everydayTerm(
+  defineCommonTerm(
     'Compatibility',
-    places.schemas,
+    glossaryLinkTargets.schemas,
     'A registry’s rule for new schema versions: BACKWARD means that the new one can read old data, FORWARD the reverse, and FULL both.',
   ),
 ];

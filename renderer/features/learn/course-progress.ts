@@ -2,7 +2,7 @@
 
 import type { DrillSummary } from '../../../main/contract/drill-views.ts';
 import { type CourseStep, type Lesson, lessons, type PageAddress } from '../../../main/rehearsal/timeline/course.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 
 export type CourseStepWithLesson = {
@@ -35,14 +35,17 @@ export function routeForCourseStep(step: CourseStep): PageAddress {
  * Returns a course step's title and task. Until the drill library has loaded, a drill step uses the drill's name as its
  * title.
  */
-export function describeStep(step: CourseStep, drills: readonly DrillSummary[]): { title: string; task: string } {
+export function describeCourseStep(step: CourseStep, drills: readonly DrillSummary[]): { title: string; task: string } {
   if (step.kind === 'exercise') return step;
   const drill = drills.find(({ name }) => name === step.id);
   return { title: drill?.title ?? step.id, task: drill === undefined ? '' : drillPreviewText(drill) };
 }
 
 /** Opens the step's screen and shows its task above it. */
-export function beginStep({ preferences, router }: Pick<Page, 'preferences' | 'router'>, step: CourseStep): void {
+export function beginCourseStep(
+  { preferences, router }: Pick<ClusterPageState, 'preferences' | 'router'>,
+  step: CourseStep,
+): void {
   const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
   // Dismiss the welcome message that suggests a first drill, because the user has started the course instead.

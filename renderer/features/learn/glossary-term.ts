@@ -1,9 +1,14 @@
 // The type of a glossary entry, and the screens that entries link to.
 
-import type { Query, ScreenName } from '../../state/route.ts';
+import type { RouteQuery, ScreenName } from '../../state/route.ts';
 
 export type GlossaryLinkTarget =
-  | { readonly screen: ScreenName; readonly path?: readonly string[]; readonly query?: Query; readonly label?: string }
+  | {
+      readonly screen: ScreenName;
+      readonly path?: readonly string[];
+      readonly query?: RouteQuery;
+      readonly label?: string;
+    }
   /** A tab of a partition's page. The link opens partition 0 of the cluster's busiest topic. */
   | { readonly partitionTab: 'segments' | 'replicas' | 'producers' };
 
@@ -22,13 +27,13 @@ export type GlossaryTerm = {
 };
 
 /** `spellings` is the name, followed by any aliases, separated by `|`. */
-export function term(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
+export function defineTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   const [name = '', ...aliases] = spellings.split('|');
   return { name, aliases, explanation, place, isEveryday: false };
 }
 
-export function everydayTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
-  return { ...term(spellings, place, explanation), isEveryday: true };
+export function defineCommonTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
+  return { ...defineTerm(spellings, place, explanation), isEveryday: true };
 }
 
 export const drillLink = (name: string): GlossaryLinkTarget => ({
@@ -37,7 +42,7 @@ export const drillLink = (name: string): GlossaryLinkTarget => ({
   label: `Drill ${name}`,
 });
 
-export const places = {
+export const glossaryLinkTargets = {
   cluster: { screen: 'cluster' },
   topics: { screen: 'topics' },
   messages: { screen: 'messages' },

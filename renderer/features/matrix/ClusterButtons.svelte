@@ -6,10 +6,10 @@
   import Network from '@lucide/svelte/icons/network';
   import Plus from '@lucide/svelte/icons/plus';
   import { getModel, getPage } from '../../state/context.ts';
-  import type { ClusterViewName } from '../../state/preferences.svelte.ts';
+  import type { ClusterScreenLayout } from '../../state/preferences.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
-  const { view }: { view: ClusterViewName } = $props();
+  const { view }: { view: ClusterScreenLayout } = $props();
   const { screen, router } = getPage();
   const model = getModel();
   const isNetworkShown = $derived(router.query('network') === 'shown');

@@ -5,8 +5,8 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { brokerLossImpactLines, buildBrokerMenu } from '../brokers/broker-menu.ts';
-  import { defaultStageTopic, LiveStage } from '../stage/live-stage.ts';
-  import { type StageLink, drawnPartitionsMax } from '../stage/stage-state.ts';
+  import { defaultStageTopic, LiveDiagramBuilder } from '../stage/live-stage.ts';
+  import { type DiagramNetworkLink, drawnPartitionsMax } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
   import StageFocus from '../stage/StageFocus.svelte';
@@ -38,12 +38,12 @@
     return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / drawnPartitionsMax) * drawnPartitionsMax : 0;
   });
 
-  const live = new LiveStage();
+  const live = new LiveDiagramBuilder();
   const stage = $derived(live.at(model.current, { topic, first, ageMs: cluster.extrapolatedMs }));
 
-  let menu = $state.raw<{ target: number | StageLink; anchor: HTMLElement } | null>(null);
+  let menu = $state.raw<{ target: number | DiagramNetworkLink; anchor: HTMLElement } | null>(null);
   let isMenuOpen = $state(false);
-  function open(target: number | StageLink, anchor: HTMLElement): void {
+  function open(target: number | DiagramNetworkLink, anchor: HTMLElement): void {
     menu = { target, anchor };
     isMenuOpen = true;
   }

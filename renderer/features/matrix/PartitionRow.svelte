@@ -5,7 +5,7 @@
     hasNoLeaderInMetadata,
     isUnderReplicated,
     preferredLeader,
-    refusesWrites,
+    isOnlineButUnderMinIsr,
     replicaOnBroker,
   } from '../../state/matrix-rows.ts';
   import { formatCount, formatRate, isrText, formatList } from '../../text/format.ts';
@@ -99,7 +99,7 @@
     class="isr"
     class:active={activeColumn === lastColumn}
     class:short={isUnderReplicated(partition)}
-    data-tip="In-sync replicas {isrText(partition.inSyncReplicas)} of {replicaCount}{refusesWrites(partition)
+    data-tip="In-sync replicas {isrText(partition.inSyncReplicas)} of {replicaCount}{isOnlineButUnderMinIsr(partition)
       ? `: writes with acks=all are refused, min.insync.replicas is ${partition.inSyncMin}`
       : isUnderReplicated(partition)
         ? ': under-replicated'

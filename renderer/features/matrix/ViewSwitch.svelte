@@ -5,10 +5,10 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { getPage } from '../../state/context.ts';
-  import type { ClusterViewName } from '../../state/preferences.svelte.ts';
+  import type { ClusterScreenLayout } from '../../state/preferences.svelte.ts';
   import Segmented from '../../ui/Segmented.svelte';
 
-  const { view }: { view: ClusterViewName } = $props();
+  const { view }: { view: ClusterScreenLayout } = $props();
   const { router, preferences } = getPage();
 
   const choices = [
@@ -16,7 +16,7 @@
     { value: 'table', label: 'Table' },
   ] as const;
 
-  async function choose(chosen: ClusterViewName): Promise<void> {
+  async function choose(chosen: ClusterScreenLayout): Promise<void> {
     preferences.clusterView = chosen;
     router.setQuery({ view: chosen });
     // Switching views replaces the toolbar, including the focused button. Wait for the new button and focus it.

@@ -1,8 +1,8 @@
 // Decides whether the Cluster screen shows the animated cluster diagram (the stage) or the partition table.
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import type { ClusterViewName } from '../../state/preferences.svelte.ts';
-import type { Query } from '../../state/route.ts';
+import type { ClusterScreenLayout } from '../../state/preferences.svelte.ts';
+import type { RouteQuery } from '../../state/route.ts';
 
 /**
  * A cluster within both of these limits opens in the diagram view by default. Partitions of internal topics do not
@@ -18,7 +18,7 @@ const stagePartitionsMax = 200;
 const tableParameters = ['filter', 'show', 'network'];
 
 /** Returns the view that the URL's query requests, or null if it requests none. */
-export function requestedView(query: Query): ClusterViewName | null {
+export function requestedView(query: RouteQuery): ClusterScreenLayout | null {
   const view = query['view'];
   if (view === 'stage' || view === 'table') return view;
   return tableParameters.some((name) => (query[name] ?? '') !== '') ? 'table' : null;
@@ -27,7 +27,7 @@ export function requestedView(query: Query): ClusterViewName | null {
 export function defaultViewForClusterSize({
   brokers,
   topics,
-}: Pick<ClusterModel, 'brokers' | 'topics'>): ClusterViewName {
+}: Pick<ClusterModel, 'brokers' | 'topics'>): ClusterScreenLayout {
   const partitions = topics.reduce((sum, { internal, partitionCount }) => sum + (internal ? 0 : partitionCount), 0);
   return brokers.length <= stageBrokersMax && partitions <= stagePartitionsMax ? 'stage' : 'table';
 }

@@ -8,10 +8,10 @@ import { describeFault } from '../../../main/core/fault-text.ts';
 import { affectsLink, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import type { ClusterActions } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { toFaultLinkEnd, type StageLink } from '../stage/stage-state.ts';
+import { toFaultLinkEnd, type DiagramNetworkLink } from '../stage/stage-state.ts';
 
 export function buildLinkMenu(
-  link: StageLink,
+  link: DiagramNetworkLink,
   faults: readonly ActiveFault[],
   actions: ClusterActions,
 ): readonly MenuItem[] {

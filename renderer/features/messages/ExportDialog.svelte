@@ -12,7 +12,13 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
   import { needsDecodedColumns, createExportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
-  import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
+  import {
+    exportBytesMax,
+    exportList,
+    type ExportProgress,
+    type TopicRangeToExport,
+    exportRange,
+  } from './export-run.ts';
   import { filterFailureText, undecodedText } from './undecoded-text.ts';
 
   type Props = {
@@ -48,7 +54,9 @@
     return `${question?.topic ?? 'messages'}.${ending}`;
   }
 
-  function rangeOf(which: 'all' | 'range'): Pick<ExportRange, 'positions' | 'until'> & { text?: ''; expression?: '' } {
+  function rangeOf(
+    which: 'all' | 'range',
+  ): Pick<TopicRangeToExport, 'positions' | 'until'> & { text?: ''; expression?: '' } {
     const isRange = which === 'range';
     return {
       ...(isRange ? { text: '', expression: '' } : {}),

@@ -8,7 +8,12 @@
   import type { MessageView, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
+  import {
+    type MessageFeedStartPosition,
+    type FeedQuery,
+    MessageFeed,
+    messagesKeptMax,
+  } from './message-feed.svelte.ts';
   import { plural, pluralEstimate } from '../../text/format.ts';
   import { selectedTimeZoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
@@ -90,7 +95,7 @@
   let reloadCount = $state(0);
   const searching = $derived(text !== '' || expression !== '');
   const feedQuery = $derived.by((): FeedQuery => {
-    const from: FeedStart =
+    const from: MessageFeedStartPosition =
       begin === 'oldest' || begin === 'latest'
         ? { kind: begin }
         : begin === 'offset'

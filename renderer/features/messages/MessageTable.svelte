@@ -9,7 +9,7 @@
   import type { Snippet } from 'svelte';
   import { getPage } from '../../state/context.ts';
   import { isToday } from '../../text/date-time.ts';
-  import { formatClock, formatCount } from '../../text/format.ts';
+  import { formatTimeOfDayWithMillis, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import { BrowsingPreferences } from './browsing/browser-memory.ts';
@@ -51,7 +51,7 @@
       id: 'timestamp',
       label: dated ? 'Timestamp' : 'Today at',
       width: dated ? 188 : 116,
-      text: (row) => (dated ? timestampText(row.timestamp) : formatClock(Number(row.timestamp))),
+      text: (row) => (dated ? timestampText(row.timestamp) : formatTimeOfDayWithMillis(Number(row.timestamp))),
       quiet: true,
     },
     { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },

@@ -35,12 +35,12 @@
     encodePartDraft,
     createPartDraftFromBytes,
     emptyDraft,
-    emptyPart,
+    emptyKeyOrValueDraft,
     encoderChoices,
     buildRecordHeaders,
     isTooLargeToEdit,
     encodePart,
-    type PartDraft,
+    type KeyOrValueDraft,
     type RecordDraft,
   } from './record-draft.ts';
   import { getTopicDraftAndScroll } from './unfinished-work.ts';
@@ -71,7 +71,7 @@
   });
 
   /** The fields that count as a user's edit. The schema does not count, because the dialog may preselect it. */
-  const editedFields = ({ text, isNull, encoder }: PartDraft) => [text, isNull, encoder];
+  const editedFields = ({ text, isNull, encoder }: KeyOrValueDraft) => [text, isNull, encoder];
   const content = $derived(
     JSON.stringify([
       form.partition,
@@ -130,7 +130,7 @@
     }
     for (const part of ['key', 'value'] as const) {
       const { topicSubject } = choices[part];
-      const isWanted = (draft: PartDraft): boolean =>
+      const isWanted = (draft: KeyOrValueDraft): boolean =>
         draft.given === null && draft.schema === null && !chosePlain[part];
       if (topicSubject !== null && isWanted(form[part])) await useSchema(part, topicSubject.subject, isWanted);
     }
@@ -141,7 +141,11 @@
    * Loads the subject's schema and selects it for the key or value. `isWanted` is checked after loading, because the
    * user may have chosen another format in the meantime.
    */
-  async function useSchema(part: 'key' | 'value', subject: string, isWanted = (_: PartDraft) => true): Promise<void> {
+  async function useSchema(
+    part: 'key' | 'value',
+    subject: string,
+    isWanted = (_: KeyOrValueDraft) => true,
+  ): Promise<void> {
     try {
       const schema = await SchemaWriter.load(await cluster.bridge.request('schemas.forWriting', { subject }));
       if (!isWanted(form[part])) return;
@@ -179,13 +183,14 @@
     if (saved !== undefined) void selectSavedSchema(pasteFor, saved);
   }
 
-  const isMissingJson = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
+  const isMissingJson = (part: KeyOrValueDraft): boolean =>
+    part.schema !== null && !part.isNull && part.text.trim() === '';
 
   /**
    * Returns the error from encoding a key, value or header value, or null. A schema's JSON that has not been typed yet
    * is not reported as an error.
    */
-  function problemOf(part: PartDraft): string | null {
+  function problemOf(part: KeyOrValueDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isMissingJson(part)) return null;
     try {
       encodePartDraft(part);
@@ -239,7 +244,7 @@
     form.key.naming = place;
     form.value.naming = place;
   }
-  const hasSchemaHeader = ({ isNull, schema, naming }: PartDraft): boolean =>
+  const hasSchemaHeader = ({ isNull, schema, naming }: KeyOrValueDraft): boolean =>
     !isNull && schema !== null && naming === 'header';
 
   async function produce(): Promise<void> {
@@ -270,7 +275,7 @@
 {#snippet options()}
   {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
 {/snippet}
-{#snippet kept(part: PartDraft, name: string, replace: () => void)}
+{#snippet kept(part: KeyOrValueDraft, name: string, replace: () => void)}
   <p class="kept">
     {formatBytes(part.given?.bytes.length ?? 0)}, sent unchanged.
     <Button size="small" onclick={replace}>Type {name}</Button>
@@ -301,7 +306,7 @@
           {#if keyProblem}<span class="problem">{keyProblem}</span>{/if}
         </div>
       {:else if isTooLargeToEdit(form.key)}
-        {@render kept(form.key, 'a key', () => (form.key = emptyPart(true)))}
+        {@render kept(form.key, 'a key', () => (form.key = emptyKeyOrValueDraft(true)))}
       {:else}
         <Field label="Key" error={keyProblem}>
           {#snippet control(props)}<input
@@ -376,7 +381,7 @@
       {#if form.value.isNull}
         <p class="kept">No value: in a compacted topic it removes the key.</p>
       {:else if isTooLargeToEdit(form.value)}
-        {@render kept(form.value, 'a value', () => (form.value = emptyPart(false)))}
+        {@render kept(form.value, 'a value', () => (form.value = emptyKeyOrValueDraft(false)))}
       {:else if form.value.schema !== null}
         <SchemaEditor bind:part={form.value} schema={form.value.schema} label="Value" height={200} />
       {:else}
@@ -431,7 +436,7 @@
         {/if}
       {/each}
       {#if headerProblem}<span class="problem">{headerProblem}</span>{/if}
-      <Button size="small" onclick={() => form.headers.push({ key: '', value: emptyPart(false) })}
+      <Button size="small" onclick={() => form.headers.push({ key: '', value: emptyKeyOrValueDraft(false) })}
         ><Plus size={13} /> Header</Button
       >
     </fieldset>

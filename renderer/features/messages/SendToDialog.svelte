@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { OutputOf } from '../../../main/contract/contract.ts';
-  import type { MessageView, ProducedRecord } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView, RecordProduceResult } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { decodeBase64 } from '../../../main/core/bytes.ts';
   import { groupBy } from '../../../main/core/group-by.ts';
@@ -14,7 +14,7 @@
     type RecordPart,
     schemaReferenceOf,
   } from '../../../main/serde/decoders/schema-reference.ts';
-  import type { Masking } from '../../../main/serde/masking/mask-rules.ts';
+  import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
   import { linkForWorkspace } from '../../engine/scoped-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -56,7 +56,7 @@
   });
   const hasClusterChoice = $derived(otherWorkspaces.length > 0 || other !== null);
   let registersSchemas = $state(false);
-  let masking = $state.raw<Masking | null>(null);
+  let masking = $state.raw<MaskingSettings | null>(null);
   let isMaskingValid = $state(true);
 
   const allTargets = $derived(other === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
@@ -67,7 +67,7 @@
   let keepTime = $state(true);
   let addsOriginHeaders = $state(true);
   let running = $state.raw<AbortController | null>(null);
-  let results = $state.raw<readonly ProducedRecord[]>([]);
+  let results = $state.raw<readonly RecordProduceResult[]>([]);
   /** The target topic and cluster of the last send. */
   let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
   const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
@@ -75,7 +75,8 @@
     // Clear the previous results when the dialog opens, unless a send is still running.
     if (open && untrack(() => running) === null) results = [];
   });
-  const writtenOf = (some: readonly ProducedRecord[]): number => some.filter((result) => 'offset' in result).length;
+  const writtenOf = (some: readonly RecordProduceResult[]): number =>
+    some.filter((result) => 'offset' in result).length;
   const written = $derived(writtenOf(results));
   const reasonsMax = 3;
   const unwritten = $derived.by(() => {

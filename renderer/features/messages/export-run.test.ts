@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
 import { createExportEncoder } from './export-messages.ts';
-import { type ExportRange, exportRange } from './export-run.ts';
+import { type TopicRangeToExport, exportRange } from './export-run.ts';
 
 test('an export continues past deleted offsets, and reports the gap and any quota throttling', async () => {
   const at = (offset: number) => [{ partition: 0, offset }];
@@ -13,7 +13,7 @@ test('an export continues past deleted offsets, and reports the gap and any quot
     { ...empty, positions: at(600), atEnd: true, gaps: [], throttledMs: 2000 },
   ];
   const bridge = { request: () => Promise.resolve(responses.shift()) } as unknown as Bridge;
-  const range: ExportRange = {
+  const range: TopicRangeToExport = {
     topic: 'orders',
     isolation: 'read_uncommitted',
     text: '',

@@ -15,7 +15,7 @@ import type { ExportEncoder } from './export-messages.ts';
 import { mergeMessagesInLogOrder } from './log-order.ts';
 import { loadFullMessages, type MessageSource } from './full-messages.ts';
 
-export type ExportRange = Pick<
+export type TopicRangeToExport = Pick<
   FeedQuery,
   'topic' | 'isolation' | 'text' | 'expression' | 'timeZone' | 'control' | 'decoders'
 > & {
@@ -70,7 +70,7 @@ export function exportList(
   return exportAll(readListInBatches(bridge, source, mergeMessagesInLogOrder(messages)), messages.length, options);
 }
 
-export function exportRange(bridge: Bridge, range: ExportRange, options: ExportOptions): Promise<ExportResult> {
+export function exportRange(bridge: Bridge, range: TopicRangeToExport, options: ExportOptions): Promise<ExportResult> {
   const of = range.until.reduce(
     (sum, { partition, offset }) => sum + Math.max(0, offset - startOf(range, partition)),
     0,
@@ -141,7 +141,7 @@ async function* readListInBatches(
   }
 }
 
-async function* readRangeInBatches(bridge: Bridge, range: ExportRange): AsyncGenerator<ExportBatch> {
+async function* readRangeInBatches(bridge: Bridge, range: TopicRangeToExport): AsyncGenerator<ExportBatch> {
   let positions = range.positions;
   for (let atEnd = false; !atEnd;) {
     const response = await bridge.request('messages.read', {
@@ -166,7 +166,7 @@ function exportsGuess({ decoded }: MessageView): boolean {
   return [decoded.key, decoded.value].some((part) => part?.kind === 'json' && part.guess !== null);
 }
 
-function startOf({ positions }: ExportRange, partition: number): number {
+function startOf({ positions }: TopicRangeToExport, partition: number): number {
   return positions.find((one) => one.partition === partition)?.offset ?? 0;
 }
 

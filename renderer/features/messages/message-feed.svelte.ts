@@ -21,7 +21,7 @@ import {
 } from './newest-messages.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
 
-export type FeedStart =
+export type MessageFeedStartPosition =
   | { readonly kind: 'oldest' }
   /** Reads the newest `count` messages. A search scans at most `back` offsets, counted from the log end. */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
@@ -34,7 +34,7 @@ export type FeedStart =
 export type FeedQuery = {
   readonly topic: string;
   readonly partitions: number[] | null;
-  readonly from: FeedStart;
+  readonly from: MessageFeedStartPosition;
   readonly live: boolean;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly text: string;
@@ -204,7 +204,7 @@ export class MessageFeed {
   async #readNewest(
     number: number,
     question: FeedQuery,
-    from: FeedStart & { readonly kind: 'last' },
+    from: MessageFeedStartPosition & { readonly kind: 'last' },
     known: NewestMessagesState | null = null,
   ): Promise<void> {
     const sender: Pick<Bridge, 'request'> = isCacheable(question) ? this.#responses : this.#bridge;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../main/core/bytes.ts';
-import { encodePartDraft, createPartDraftFromBytes, emptyPart, isTooLargeToEdit } from './record-draft.ts';
+import { encodePartDraft, createPartDraftFromBytes, emptyKeyOrValueDraft, isTooLargeToEdit } from './record-draft.ts';
 
 const text = encodeUtf8;
 
@@ -38,6 +38,6 @@ test('applies edits and preserves the original line endings', () => {
 });
 
 test('an empty key is not null', () => {
-  expect(encodePartDraft(emptyPart(true))).toBeNull();
-  expect(encodePartDraft(emptyPart(false))).toEqual(text(''));
+  expect(encodePartDraft(emptyKeyOrValueDraft(true))).toBeNull();
+  expect(encodePartDraft(emptyKeyOrValueDraft(false))).toEqual(text(''));
 });

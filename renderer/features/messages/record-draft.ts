@@ -4,10 +4,10 @@
 import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
 import { decodeAs, encodeAs, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaderNames } from '../../../main/serde/decoders/schema-reference.ts';
-import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
-import type { EncodedPart, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
+import type { RecordWithoutPosition } from '../../../main/serde/records/record-text.ts';
+import type { EncodedKeyOrValue, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
 
-export type PartDraft = {
+export type KeyOrValueDraft = {
   isNull: boolean;
   text: string;
   encoder: EncoderName;
@@ -24,13 +24,13 @@ export type PartDraft = {
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
 
-type ShownBy = Readonly<Pick<PartDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
+type ShownBy = Readonly<Pick<KeyOrValueDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
 /** `payload` holds the bytes without the schema id prefix. */
-type GivenBytes = EncodedPart & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
+type GivenBytes = EncodedKeyOrValue & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
   key: string;
-  value: PartDraft;
+  value: KeyOrValueDraft;
   /**
    * Set if this header identifies the schema that the key or the value was decoded with. Such a header is regenerated
    * when the record is sent.
@@ -39,8 +39,8 @@ export type HeaderDraft = {
 };
 
 export type RecordDraft = {
-  key: PartDraft;
-  value: PartDraft;
+  key: KeyOrValueDraft;
+  value: KeyOrValueDraft;
   headers: HeaderDraft[];
   partition: number | null;
 };
@@ -56,16 +56,16 @@ export const encoderChoices: readonly { readonly value: EncoderName; readonly la
 /** Larger values are not editable, because the editor would be slow. */
 const editedBytesMax = 512 * 1024;
 
-export function emptyPart(isNull: boolean): PartDraft {
+export function emptyKeyOrValueDraft(isNull: boolean): KeyOrValueDraft {
   return { isNull, text: '', encoder: 'text', schema: null, message: null, naming: 'bytes', given: null };
 }
 
 export function emptyDraft(partition: number | null): RecordDraft {
-  return { key: emptyPart(true), value: emptyPart(false), headers: [], partition };
+  return { key: emptyKeyOrValueDraft(true), value: emptyKeyOrValueDraft(false), headers: [], partition };
 }
 
 /** Creates a draft from an existing record. The record's partition is not copied. */
-export function draftFromRecord({ key, value, headers }: MessageRecord): RecordDraft {
+export function draftFromRecord({ key, value, headers }: RecordWithoutPosition): RecordDraft {
   return {
     key: createPartDraftFromBytes(key, true),
     value: createPartDraftFromBytes(value, false),
@@ -75,23 +75,23 @@ export function draftFromRecord({ key, value, headers }: MessageRecord): RecordD
 }
 
 /** Creates an editable key or value from its bytes. Set `oneLine` for input fields that cannot show line breaks. */
-export function createPartDraftFromBytes(bytes: Uint8Array | null, oneLine: boolean): PartDraft {
-  if (bytes === null) return emptyPart(true);
+export function createPartDraftFromBytes(bytes: Uint8Array | null, oneLine: boolean): KeyOrValueDraft {
+  if (bytes === null) return emptyKeyOrValueDraft(true);
   const shown = shownAs(bytes, oneLine);
   const given = { bytes, header: null, payload: bytes };
   return givenPart(given, { ...shown, schema: null, message: null, naming: 'bytes' });
 }
 
-function givenPart(given: GivenBytes, shown: { readonly text: string | null } & ShownBy): PartDraft {
+function givenPart(given: GivenBytes, shown: { readonly text: string | null } & ShownBy): KeyOrValueDraft {
   return { isNull: false, ...shown, text: shown.text ?? '', given: { ...given, ...shown } };
 }
 
 /** Converts a key or value to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
 export function decodePartWithSchema(
-  part: PartDraft,
+  part: KeyOrValueDraft,
   schema: SchemaWriter,
   header: Uint8Array | null = null,
-): PartDraft {
+): KeyOrValueDraft {
   const bytes = part.given?.bytes;
   const read = bytes === undefined || isTooLargeToEdit(part) ? null : schema.read(bytes, header);
   if (bytes === undefined || read === null) return part;
@@ -110,12 +110,12 @@ function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; en
 }
 
 /** Whether the key or value is too large to edit, so that the form shows only its size. */
-export function isTooLargeToEdit(part: PartDraft): boolean {
+export function isTooLargeToEdit(part: KeyOrValueDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
 
 /** Encodes a key or value to bytes. Throws if the text is invalid for the chosen format. */
-export function encodePartDraft(part: PartDraft): Uint8Array | null {
+export function encodePartDraft(part: KeyOrValueDraft): Uint8Array | null {
   return encodePart(part).bytes;
 }
 
@@ -123,7 +123,7 @@ export function encodePartDraft(part: PartDraft): Uint8Array | null {
  * Encodes a key or value, and returns its bytes and its schema id header, if any. An unedited key or value keeps its
  * original payload.
  */
-export function encodePart(part: PartDraft): EncodedPart {
+export function encodePart(part: KeyOrValueDraft): EncodedKeyOrValue {
   const { isNull, text, encoder, schema, message, naming, given } = part;
   if (isNull) return { bytes: null, header: null };
   if (given?.text === null) return given;
@@ -149,7 +149,7 @@ const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.t
 /** Builds the headers to send. Existing schema headers keep their position, and new ones are appended. */
 export function buildRecordHeaders(
   { headers }: RecordDraft,
-  named: Readonly<Record<'key' | 'value', EncodedPart>>,
+  named: Readonly<Record<'key' | 'value', EncodedKeyOrValue>>,
 ): readonly { readonly key: string; readonly value: Uint8Array | null }[] {
   const placed = new Set(headers.map(({ names }) => names));
   const naming = (part: 'key' | 'value') => {

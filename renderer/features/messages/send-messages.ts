@@ -6,11 +6,11 @@ import {
   copiedRecordsMax,
   type MessageView,
   type PartitionOffset,
-  type ProducedRecord,
+  type RecordProduceResult,
 } from '../../../main/contract/endpoints/messages.ts';
 import { SchemaTranslator } from '../../../main/contract/schema-translator.ts';
 import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
-import type { Masking } from '../../../main/serde/masking/mask-rules.ts';
+import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
 
@@ -24,7 +24,7 @@ export type SendOptions = {
   readonly sameTimestamp: boolean;
   /** Whether to add `original-*` headers with each message's source topic, partition, offset and timestamp. */
   readonly origin: boolean;
-  readonly masking: Masking | null;
+  readonly masking: MaskingSettings | null;
   readonly registersSchemas: boolean;
 };
 
@@ -39,7 +39,7 @@ const batchBytesMax = 4 * 1024 * 1024;
 export async function* sendMessages(
   messages: readonly SizedMessagePosition[],
   options: SendOptions,
-): AsyncGenerator<readonly ProducedRecord[]> {
+): AsyncGenerator<readonly RecordProduceResult[]> {
   const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
   const batches = splitIntoBatches(messages);
   if (otherCluster === null && masking === null) {
@@ -102,8 +102,8 @@ async function writeBatch(
   { records, offsets, skipped }: CopyReadResponse,
   translator: SchemaTranslator | null,
   options: SendOptions,
-): Promise<readonly ProducedRecord[]> {
-  const results = skipped.map(({ partition, reason }): ProducedRecord => ({
+): Promise<readonly RecordProduceResult[]> {
+  const results = skipped.map(({ partition, reason }): RecordProduceResult => ({
     partition,
     code: 'SKIPPED',
     message: reason,

@@ -23,7 +23,7 @@ import Users from '@lucide/svelte/icons/users';
 import type { WorkloadView } from '../../../main/contract/views.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 import { plural } from '../../text/format.ts';
@@ -43,7 +43,11 @@ export const topicCommandsMax = 250;
  * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
  * cluster are omitted. `named` is `model` narrowed by `filterModelByName`.
  */
-export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly PaletteCommand[] {
+export function buildPaletteCommands(
+  page: ClusterPageState,
+  model: ClusterModel | null,
+  named = model,
+): readonly PaletteCommand[] {
   const everywhere = [
     ...buildCommandsForScreenButtons(),
     ...screenCommands(page),
@@ -64,7 +68,7 @@ export function buildPaletteCommands(page: Page, model: ClusterModel | null, nam
   ];
 }
 
-function screenCommands({ router }: Page): PaletteCommand[] {
+function screenCommands({ router }: ClusterPageState): PaletteCommand[] {
   return screens.map((entry): PaletteCommand => ({
     id: `screen-${entry.name}`,
     group: 'Screens',
@@ -77,7 +81,7 @@ function screenCommands({ router }: Page): PaletteCommand[] {
   }));
 }
 
-function screenSectionCommands({ router }: Page): PaletteCommand[] {
+function screenSectionCommands({ router }: ClusterPageState): PaletteCommand[] {
   return screens.flatMap(({ name, icon, parts = [] }) =>
     parts.map(({ label, hint, words = '', path = [], query = {} }): PaletteCommand => ({
       id: `part-${label}`,
@@ -91,7 +95,7 @@ function screenSectionCommands({ router }: Page): PaletteCommand[] {
   );
 }
 
-function drillCommands({ cluster, router }: Page): PaletteCommand[] {
+function drillCommands({ cluster, router }: ClusterPageState): PaletteCommand[] {
   return (cluster.responses.last('drill.list', {}) ?? []).map((drill) => ({
     id: `drill-${drill.name}`,
     group: 'Drills',
@@ -103,7 +107,7 @@ function drillCommands({ cluster, router }: Page): PaletteCommand[] {
   }));
 }
 
-function keysCommand({ screen }: Page): PaletteCommand {
+function keysCommand({ screen }: ClusterPageState): PaletteCommand {
   return {
     id: 'keys',
     group: 'View',
@@ -115,7 +119,7 @@ function keysCommand({ screen }: Page): PaletteCommand {
 }
 
 /** Commands that open a group, a group's offset reset dialog, or a broker. */
-function groupAndBrokerCommands({ router }: Page, model: ClusterModel): PaletteCommand[] {
+function groupAndBrokerCommands({ router }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   const resets = model.groups.slice(0, topicCommandsMax).map((group): PaletteCommand => ({
     id: `reset-${group.groupId}`,
     group: 'Groups',
@@ -144,7 +148,7 @@ function groupAndBrokerCommands({ router }: Page, model: ClusterModel): PaletteC
 }
 
 /** One command for each enabled action in each broker's menu, such as "Kill broker 2". */
-function brokerCommands({ actions, screen }: Page, model: ClusterModel): PaletteCommand[] {
+function brokerCommands({ actions, screen }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   return model.brokers.flatMap((broker) =>
     buildBrokerMenu(broker, actions, screen).flatMap((item): PaletteCommand[] => {
       if (item.kind !== 'action' || item.blocked) return [];
@@ -164,7 +168,7 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Palette
 }
 
 /** Commands such as "Kill leader of orders-0", so that the user need not look up the leader's broker id. */
-function leaderCommands({ actions }: Page, model: ClusterModel): PaletteCommand[] {
+function leaderCommands({ actions }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   if (model.facts.external !== null) return [];
   const led = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
   return led.slice(0, topicCommandsMax).map(({ topic, partition, leader }): PaletteCommand => ({
@@ -177,7 +181,7 @@ function leaderCommands({ actions }: Page, model: ClusterModel): PaletteCommand[
   }));
 }
 
-async function copyBootstrap(notices: Page['notices'], bootstrap: string): Promise<void> {
+async function copyBootstrap(notices: ClusterPageState['notices'], bootstrap: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(bootstrap);
     notices.done(`Copied: ${bootstrap}`);
@@ -186,7 +190,10 @@ async function copyBootstrap(notices: Page['notices'], bootstrap: string): Promi
   }
 }
 
-function clusterCommands({ actions, notices, screen, router }: Page, model: ClusterModel): PaletteCommand[] {
+function clusterCommands(
+  { actions, notices, screen, router }: ClusterPageState,
+  model: ClusterModel,
+): PaletteCommand[] {
   const { workload, bootstrap } = model.facts;
   return [
     {
@@ -211,7 +218,7 @@ function clusterCommands({ actions, notices, screen, router }: Page, model: Clus
   ];
 }
 
-function addBrokerCommand(screen: Page['screen']): PaletteCommand {
+function addBrokerCommand(screen: ClusterPageState['screen']): PaletteCommand {
   return {
     id: 'add-broker',
     group: 'Cluster',
@@ -222,7 +229,7 @@ function addBrokerCommand(screen: Page['screen']): PaletteCommand {
   };
 }
 
-function workloadCommands(actions: Page['actions'], workload: WorkloadView): PaletteCommand[] {
+function workloadCommands(actions: ClusterPageState['actions'], workload: WorkloadView): PaletteCommand[] {
   return [
     workload.running
       ? {
@@ -249,7 +256,7 @@ function workloadCommands(actions: Page['actions'], workload: WorkloadView): Pal
   ];
 }
 
-function faultCommands(router: Page['router']): PaletteCommand[] {
+function faultCommands(router: ClusterPageState['router']): PaletteCommand[] {
   return [
     {
       id: 'network',
@@ -270,7 +277,10 @@ function faultCommands(router: Page['router']): PaletteCommand[] {
   ];
 }
 
-function viewCommands({ cluster, preferences, router, screen }: Page, model: ClusterModel): PaletteCommand[] {
+function viewCommands(
+  { cluster, preferences, router, screen }: ClusterPageState,
+  model: ClusterModel,
+): PaletteCommand[] {
   /**
    * Wraps a command that changes the partition matrix, so that it first opens the Cluster screen, which shows the
    * matrix.
@@ -350,7 +360,7 @@ function viewCommands({ cluster, preferences, router, screen }: Page, model: Clu
   ];
 }
 
-function topicCommands({ actions, screen, router }: Page, model: ClusterModel): PaletteCommand[] {
+function topicCommands({ actions, screen, router }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   const misplaced: PaletteCommand[] = [];
   for (const partitions of model.partitions.values()) {
     for (const partition of partitions) {

@@ -2,7 +2,7 @@
 
 import BookOpen from '@lucide/svelte/icons/book-open';
 import { lessons } from '../../../main/rehearsal/timeline/course.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 import { containsEveryWord } from '../../text/word-search.ts';
 import { searchGlossary } from '../learn/find-terms.ts';
 import { screenIcons } from '../shell/screens.ts';
@@ -14,7 +14,7 @@ const termsMax = 4;
  * Returns the help command, plus lessons and glossary terms that match the typed words. Lessons and terms are not
  * listed until the user types, because they would bury the other commands.
  */
-export function buildLearnCommands({ router, screen }: Page, typed: string): PaletteCommand[] {
+export function buildLearnCommands({ router, screen }: ClusterPageState, typed: string): PaletteCommand[] {
   const help: PaletteCommand = {
     id: 'explain-screen',
     group: 'Learn',

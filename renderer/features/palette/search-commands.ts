@@ -2,7 +2,7 @@
 
 import Search from '@lucide/svelte/icons/search';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 import { sortTopicsByTraffic } from '../messages/topics-by-traffic.ts';
 import type { PaletteCommand } from './command.ts';
 
@@ -12,7 +12,11 @@ const searchedTopicsMax = 8;
  * Returns one message search command per topic, for up to `searchedTopicsMax` topics: the open topic first, then the
  * busiest ones.
  */
-export function buildMessageSearchCommands({ router }: Page, model: ClusterModel, typed: string): PaletteCommand[] {
+export function buildMessageSearchCommands(
+  { router }: ClusterPageState,
+  model: ClusterModel,
+  typed: string,
+): PaletteCommand[] {
   const text = typed.trim();
   if (text === '') return [];
   const { screen, path } = router.route;

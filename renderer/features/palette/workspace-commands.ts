@@ -8,11 +8,11 @@ import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
 import Square from '@lucide/svelte/icons/square';
 import Upload from '@lucide/svelte/icons/upload';
-import type { Page } from '../../state/context.ts';
+import type { ClusterPageState } from '../../state/context.ts';
 import { workspaceStatusStyle } from '../../state/workspace-words.ts';
 import type { PaletteCommand } from './command.ts';
 
-export function buildWorkspaceCommands({ router, workspaces, workspaceActions }: Page): PaletteCommand[] {
+export function buildWorkspaceCommands({ router, workspaces, workspaceActions }: ClusterPageState): PaletteCommand[] {
   const current = workspaces.find(router.route.workspace);
   const group = 'Clusters' as const;
   const each = (workspaces.list?.workspaces ?? []).flatMap((workspace): PaletteCommand[] => {

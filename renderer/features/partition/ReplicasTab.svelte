@@ -1,7 +1,7 @@
 <!-- Compares the replicas' logs: their leader epochs, their log end offsets and any divergence. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { ReplicaLog, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { ReplicaLogView, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
@@ -23,7 +23,7 @@
   const { view, answer, refusal, onreload }: Props = $props();
 
   const logs = $derived(answer?.replicas ?? []);
-  const logOf = (brokerId: number): ReplicaLog | null => logs.find((log) => log.brokerId === brokerId) ?? null;
+  const logOf = (brokerId: number): ReplicaLogView | null => logs.find((log) => log.brokerId === brokerId) ?? null;
   const rows = $derived(buildLeaderEpochRows(logs));
   const start = $derived(view.logStartOffset ?? 0);
   const end = $derived(Math.max(start + 1, ...view.replicas.map((replica) => replica.logEndOffset ?? 0)));

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ReplicaLog } from '../../../main/contract/endpoints/segments.ts';
+import type { ReplicaLogView } from '../../../main/contract/endpoints/segments.ts';
 import { buildLeaderEpochRows, leaderEpochSpans } from './lineage.ts';
 
-const replica = (brokerId: number, ...epochs: readonly (readonly [number, number])[]): ReplicaLog => ({
+const replica = (brokerId: number, ...epochs: readonly (readonly [number, number])[]): ReplicaLogView => ({
   brokerId,
   directory: '',
   problem: null,

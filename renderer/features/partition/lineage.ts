@@ -1,7 +1,7 @@
 // Compares the leader epochs of a partition's replicas, to show which epoch wrote each offset range and where logs
 // diverge.
 
-import type { ReplicaLog } from '../../../main/contract/endpoints/segments.ts';
+import type { ReplicaLogView } from '../../../main/contract/endpoints/segments.ts';
 
 export type EpochSpan = { readonly epoch: number; readonly from: number; readonly to: number };
 export type EpochRow = {
@@ -16,7 +16,7 @@ export type EpochRow = {
  * Splits a replica's log into one span per leader epoch, oldest first. A log without epochs is one span with epoch −1.
  */
 export function leaderEpochSpans(
-  replica: ReplicaLog,
+  replica: ReplicaLogView,
   logStartOffset: number,
   logEndOffset: number,
 ): readonly EpochSpan[] {
@@ -29,7 +29,7 @@ export function leaderEpochSpans(
   });
 }
 
-export function buildLeaderEpochRows(replicas: readonly ReplicaLog[]): readonly EpochRow[] {
+export function buildLeaderEpochRows(replicas: readonly ReplicaLogView[]): readonly EpochRow[] {
   const epochs = [...new Set(replicas.flatMap((replica) => replica.epochs.map(({ epoch }) => epoch)))].sort(
     (a, b) => b - a,
   );

@@ -11,7 +11,7 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { outcomeStyles } from './outcome-styles.ts';
+  import { faultOutcomeGlyphs } from './outcome-styles.ts';
 
   const { probe }: { probe: ProbeView } = $props();
   const { cluster } = getPage();
@@ -47,7 +47,7 @@
   <ol>
     {#each probe.moments.toReversed() as result, index (probe.moments.length - index)}
       <li>
-        <StateGlyph {...outcomeStyles[result.outcome]} />
+        <StateGlyph {...faultOutcomeGlyphs[result.outcome]} />
         <span>{describeProbeTrial(result.moment)}</span><span class="cost">{describeTrialImpact(result)}</span>
       </li>
     {/each}

@@ -13,7 +13,7 @@
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { outcomeStyles } from './outcome-styles.ts';
+  import { faultOutcomeGlyphs } from './outcome-styles.ts';
 
   type Props = { probeId: string; conversation: readonly ApiUsageSummary[]; moments: readonly ProbeMomentResult[] };
   const { probeId, conversation, moments }: Props = $props();
@@ -33,7 +33,7 @@
 </script>
 
 {#snippet mark({ index, result }: Tried)}
-  {@const look = outcomeStyles[result.outcome]}
+  {@const look = faultOutcomeGlyphs[result.outcome]}
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}

@@ -20,7 +20,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { outcomeGlyphs } from './probe-words.ts';
+  import { probeOutcomeGlyphs } from './probe-words.ts';
   import ProbeMoments from './ProbeMoments.svelte';
 
   const { probeId }: { probeId: string } = $props();
@@ -89,7 +89,7 @@
     {/each}
     {#if report.moments.length > 0}
       <p class="verdict">
-        <StateGlyph {...outcomeGlyphs[probeOutcome(report)]} />{probeVerdictText(report)}
+        <StateGlyph {...probeOutcomeGlyphs[probeOutcome(report)]} />{probeVerdictText(report)}
       </p>
       <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
     {/if}

@@ -7,7 +7,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { outcomeGlyphs } from './probe-words.ts';
+  import { probeOutcomeGlyphs } from './probe-words.ts';
   import ProbeForm from './ProbeForm.svelte';
   import ProbeLive from './ProbeLive.svelte';
 
@@ -28,7 +28,7 @@
 {#snippet kept(probe: ProbeSummary)}
   <li>
     <a href={router.href('drills', ['probe', probe.probeId])}>
-      <StateGlyph {...outcomeGlyphs[probe.outcome]} />
+      <StateGlyph {...probeOutcomeGlyphs[probe.outcome]} />
       <code class="truncate">{probe.command.join(' ')}</code>
       <span class="truncate">{probe.summary}</span>
       <time>{formatDateTimeSeconds(probe.startedWallMs)}</time>

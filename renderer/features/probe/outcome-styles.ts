@@ -1,5 +1,5 @@
 /** The glyph that marks each outcome of an injected fault. */
-export const outcomeStyles = {
+export const faultOutcomeGlyphs = {
   sound: { shape: 'disc', tone: 'ok' },
   broken: { shape: 'cross', tone: 'lost' },
   'not reached': { shape: 'ring', tone: 'muted' },

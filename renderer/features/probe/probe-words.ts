@@ -10,7 +10,7 @@ export const guaranteeLabels: Readonly<
   'at-most-once': { label: 'At most once', meaning: 'No record is handled twice. Some may be lost.' },
 };
 
-export const outcomeGlyphs = {
+export const probeOutcomeGlyphs = {
   passed: { shape: 'disc', tone: 'ok' },
   broken: { shape: 'cross', tone: 'lost' },
   undecided: { shape: 'ring', tone: 'muted' },

@@ -3,7 +3,7 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PresetBenchmarkView } from '../../../main/contract/producer-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
-  import { toggled } from '../../state/toggled.ts';
+  import { withItemToggled } from '../../state/toggled.ts';
   import { noisyMachineWarning } from './comparison.ts';
   import MeasureBar from './MeasureBar.svelte';
   import PresetTable from './PresetTable.svelte';
@@ -29,7 +29,7 @@
   });
 
   function toggle(name: string): void {
-    leftOut = toggled(leftOut, name);
+    leftOut = withItemToggled(leftOut, name);
   }
 
   /** Names of the presets to measure, in column order. */

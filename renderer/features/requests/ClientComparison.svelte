@@ -7,7 +7,7 @@
   import { describeFaultAsClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { eventTimeMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
+  import { formatTimeOfDayWithMillis, formatCount, formatDuration, unknown } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { type ClientBehavior, analyzeClient, recoveryStepsMax, findOutage } from './client-behavior.ts';
@@ -129,7 +129,9 @@
       <span aria-hidden="true">since</span>
       <select aria-label="Since" value={since?.id ?? 'all'} onchange={(event) => (sinceId = event.currentTarget.value)}>
         {#each faults as event (event.id)}
-          <option value={event.id}>{describeFaultAsClause(event.entry)}, {formatClock(eventTimeMs(event))}</option>
+          <option value={event.id}
+            >{describeFaultAsClause(event.entry)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}</option
+          >
         {/each}
         <option value="all">the first request</option>
       </select>
@@ -157,7 +159,7 @@
       </tbody>
     </table>
     <div class="axis" aria-hidden="true">
-      <span>{since === null ? formatClock(span.fromMs) : '0'}</span><span
+      <span>{since === null ? formatTimeOfDayWithMillis(span.fromMs) : '0'}</span><span
         >{formatDuration((span.toMs - span.fromMs) / 2)}</span
       ><span>{formatDuration(span.toMs - span.fromMs)}</span>
     </div>

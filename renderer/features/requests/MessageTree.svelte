@@ -5,7 +5,7 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
-  import { toggled } from '../../state/toggled.ts';
+  import { withItemToggled } from '../../state/toggled.ts';
   import { scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { buildFieldRows, type FieldRow } from './message-rows.ts';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -30,7 +30,7 @@
 
   function toggleRow({ path, isOpen }: FieldRow): void {
     if (isOpen === null) return;
-    toggledPaths = toggled(toggledPaths, path);
+    toggledPaths = withItemToggled(toggledPaths, path);
   }
 
   function goTo(index: number): void {

@@ -6,7 +6,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { errorAdvice } from './error-advice.ts';
-  import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
+  import { formatBytes, formatTimeOfDayWithMillis, formatDuration } from '../../text/format.ts';
   import { describeRequestOutcome, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
   import HexView from '../../ui/HexView.svelte';
@@ -74,7 +74,9 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="facts" tabindex="0" role="region" aria-label="Outcome">
     <p class="caption">
-      {request.clientId ?? 'A client without a name'} to broker {request.brokerId} at {formatClock(request.wallMs)},
+      {request.clientId ?? 'A client without a name'} to broker {request.brokerId} at {formatTimeOfDayWithMillis(
+        request.wallMs,
+      )},
       {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, answered with ${formatBytes(request.bytesOut)}` : ''}
     </p>
     {#each request.errors as error (error.name)}

@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { ExternalClusterStatus } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatAge, formatClock, formatDuration, plural } from '../../text/format.ts';
+  import { formatAge, formatTimeOfDayWithMillis, formatDuration, plural } from '../../text/format.ts';
   import Panel from '../../ui/Panel.svelte';
 
   const { external }: { external: ExternalClusterStatus } = $props();
@@ -15,7 +15,7 @@
 
 <Panel title="Connection" meta={external.isReadOnly ? 'read-only' : ''}>
   <div class="body">
-    <p data-tip="Last poll at {formatClock(external.lookedWallMs)}">
+    <p data-tip="Last poll at {formatTimeOfDayWithMillis(external.lookedWallMs)}">
       Polled every {formatDuration(external.everyMs)}, last {formatAge(ageMs)}. Shorter changes, and causes, can’t be
       seen.
     </p>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readRoute } from '../../state/route.ts';
+import { parseRouteHash } from '../../state/route.ts';
 import { pageTitle } from './page-title.ts';
 
 test.each([
@@ -11,5 +11,5 @@ test.each([
   ['#/@dev/cluster', 'Orders dev', 'Orders dev · Highwater'],
   ['#/drills/run', null, 'Drills · Highwater'],
 ])('builds the title for %s', (address, cluster, title) => {
-  expect(pageTitle(readRoute(address), cluster)).toBe(title);
+  expect(pageTitle(parseRouteHash(address), cluster)).toBe(title);
 });

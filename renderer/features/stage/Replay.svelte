@@ -8,7 +8,7 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { type Snippet, untrack } from 'svelte';
-  import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+  import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -18,7 +18,7 @@
   import StageFocus from './StageFocus.svelte';
 
   type Props = {
-    run: ReplayRecord;
+    run: DrillReplayData;
     atMs: number;
     /** Called when the user seeks, and a few times per second during playback. */
     onseek: (atMs: number) => void;

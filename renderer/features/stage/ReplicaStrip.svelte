@@ -5,15 +5,15 @@
 <script lang="ts">
   import { formatCompactNumber, formatCount } from '../../text/format.ts';
   import type { Box, StripSize } from './stage-layout.ts';
-  import type { StagePartition, StageReplica } from './stage-state.ts';
+  import type { DiagramPartition, DiagramReplica } from './stage-state.ts';
   import { describeReplica, replicaNote, roleLabels } from './stage-text.ts';
-  import { type CellRange, computeStripCells } from './strip-cells.ts';
+  import { type CellRange, computeReplicaLogCellRanges } from './strip-cells.ts';
 
   type Props = {
     topic: string;
     isExternal: boolean;
-    partition: StagePartition;
-    replica: StageReplica;
+    partition: DiagramPartition;
+    replica: DiagramReplica;
     box: Box;
     size: StripSize;
   };
@@ -22,7 +22,7 @@
   const pitch = $derived({ large: 11, medium: 7, small: 5 }[size]);
   const height = $derived(size === 'large' || box.height >= 46 ? 16 : Math.min(12, box.height - 20));
   const count = $derived(Math.max(1, Math.floor((box.width - (size === 'small' ? 6 : 12)) / pitch)));
-  const cells = $derived(computeStripCells(partition, replica, count));
+  const cells = $derived(computeReplicaLogCellRanges(partition, replica, count));
   /** Whether the heading has room for words instead of abbreviations. */
   const isWide = $derived(box.width >= 230);
   const note = $derived(replicaNote(partition, replica));

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+  import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import Replay from './Replay.svelte';
 
-  const { run, startMs }: { run: ReplayRecord; startMs: number } = $props();
+  const { run, startMs }: { run: DrillReplayData; startMs: number } = $props();
   let atMs = $state(untrack(() => startMs));
 </script>
 

@@ -8,15 +8,15 @@
   import { formatCount } from '../../text/format.ts';
   import { observeSize } from '../../ui/observe-size.ts';
   import { layOutStage } from './stage-layout.ts';
-  import type { StageLink, StageState } from './stage-state.ts';
-  import { describeStage } from './stage-text.ts';
+  import type { DiagramNetworkLink, ClusterDiagramState } from './stage-state.ts';
+  import { describeDiagramAsText } from './stage-text.ts';
   import StageBroker from './StageBroker.svelte';
   import StageClient from './StageClient.svelte';
   import StageLegend from './StageLegend.svelte';
   import StageLinks from './StageLinks.svelte';
 
   type Props = {
-    stage: StageState;
+    stage: ClusterDiagramState;
     /** The picture's preferred height. If undefined, the stage fills its flex container. */
     height?: number;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
@@ -24,7 +24,7 @@
     /** Stops the traffic animation, for use while the live data is paused or stale. */
     isStill?: boolean;
     onbroker?: (brokerId: number, anchor: HTMLElement) => void;
-    onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
+    onlink?: ((link: DiagramNetworkLink, anchor: HTMLElement) => void) | undefined;
   };
   const props: Props = $props();
 
@@ -38,7 +38,7 @@
 
   // The last state that was drawn. A live diagram reuses it while off screen, which saves computing the lazy
   // `props.stage`. A replay is updated even off screen, because screen readers need its current text.
-  let last: StageState | null = null;
+  let last: ClusterDiagramState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
   const layout = $derived(layOutStage(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
@@ -88,7 +88,7 @@
     {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
   >
     <ul class={isText ? 'text' : 'visually-hidden'} aria-label="The stage as text">
-      {#each describeStage(stage) as sentence, index (index)}<li>{sentence}</li>{/each}
+      {#each describeDiagramAsText(stage) as sentence, index (index)}<li>{sentence}</li>{/each}
     </ul>
     {#if size !== null && !isText}
       <div class="picture" style:width="{width}px" style:height="{layout.height}px">

@@ -8,11 +8,11 @@
   import { formatCount } from '../../text/format.ts';
   import ReplicaStrip from './ReplicaStrip.svelte';
   import { type Box, denseHeadingWidth, type StageLayout } from './stage-layout.ts';
-  import { isDown, type StageBroker, type StageState } from './stage-state.ts';
+  import { isDown, type StageBroker, type ClusterDiagramState } from './stage-state.ts';
   import { brokerLabels, sessionText } from './stage-text.ts';
 
   type Props = {
-    stage: StageState;
+    stage: ClusterDiagramState;
     broker: StageBroker;
     box: Box;
     layout: StageLayout;

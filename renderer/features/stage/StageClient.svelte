@@ -2,9 +2,9 @@
 <script lang="ts">
   import { formatCompactNumber, formatCount, formatDuration, formatRate } from '../../text/format.ts';
   import type { Box } from './stage-layout.ts';
-  import type { StageGroup, StageProducer } from './stage-state.ts';
+  import type { DiagramConsumerGroup, DiagramProducer } from './stage-state.ts';
 
-  const { client, box }: { client: StageProducer | StageGroup; box: Box } = $props();
+  const { client, box }: { client: DiagramProducer | DiagramConsumerGroup; box: Box } = $props();
 
   /** A backlog or lag of this many records fills half of the bar. */
   const halfFull = 300;

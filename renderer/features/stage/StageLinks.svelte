@@ -3,18 +3,18 @@
   higher rates.
 -->
 <script lang="ts">
-  import { computeLinkShape, type StageLayout } from './stage-layout.ts';
-  import type { StageLink } from './stage-state.ts';
+  import { computeLinkSvgGeometry, type StageLayout } from './stage-layout.ts';
+  import type { DiagramNetworkLink } from './stage-state.ts';
   import { linkLabel, linkName } from './stage-text.ts';
 
   type Props = {
-    links: readonly StageLink[];
+    links: readonly DiagramNetworkLink[];
     layout: StageLayout;
     /**
      * The playback time of a replay, which determines the dots' positions. If undefined, the dots move in real time.
      */
     clockMs: number | undefined;
-    onopen: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
+    onopen: ((link: DiagramNetworkLink, anchor: HTMLElement) => void) | undefined;
   };
   const { links, layout, clockMs, onopen }: Props = $props();
   const uid = $props.id();
@@ -33,14 +33,14 @@
 
   const shaped = $derived(
     links.flatMap((link) => {
-      const shape = computeLinkShape(link, layout);
+      const shape = computeLinkSvgGeometry(link, layout);
       return shape === null ? [] : [{ link, shape }];
     }),
   );
   const isCrowded = $derived(shaped.length > labeledLinksMax);
   const travelled = $derived(clockMs === undefined ? null : ((clockMs * speed) / 1000) % speed);
   let hovered = $state<string | null>(null);
-  const buttonId = (link: StageLink): string => `${uid}-${link.key.replaceAll(' ', '-')}`;
+  const buttonId = (link: DiagramNetworkLink): string => `${uid}-${link.key.replaceAll(' ', '-')}`;
 </script>
 
 <svg class="wires" class:crowded={isCrowded} aria-hidden="true">

@@ -6,15 +6,15 @@ import { activeController, buildStageBrokers } from './stage-brokers.ts';
 import { buildStageLinks } from './stage-links.ts';
 import { buildStagePartition } from './stage-partitions.ts';
 import {
-  type StageGroup,
-  type StageInput,
-  type StageLink,
-  type StageProducer,
-  type StageState,
+  type DiagramConsumerGroup,
+  type ClusterDiagramInput,
+  type DiagramNetworkLink,
+  type DiagramProducer,
+  type ClusterDiagramState,
   drawnPartitionsMax,
 } from './stage-state.ts';
 
-export function buildStage(input: StageInput): StageState {
+export function buildStage(input: ClusterDiagramInput): ClusterDiagramState {
   const { cluster, topic, nowMs, first, producers, groups } = input;
   const facts = extractJournalFacts(input);
   const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildStagePartition(view, facts, nowMs));
@@ -31,7 +31,10 @@ export function buildStage(input: StageInput): StageState {
   const links = buildStageLinks(input, facts, partitions);
   // Show a rate of zero as soon as all of a client's links are blocked or cut. The measured rate is an average and
   // would take a moment to fall.
-  const withRate = <Client extends StageProducer | StageGroup>(client: Client, kind: StageLink['kind']): Client => {
+  const withRate = <Client extends DiagramProducer | DiagramConsumerGroup>(
+    client: Client,
+    kind: DiagramNetworkLink['kind'],
+  ): Client => {
     const own = links.filter((link) => link.kind === kind && link.peer === client.name);
     const isDead = own.length > 0 && own.every(({ state }) => state === 'blocked' || state === 'cut');
     return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;

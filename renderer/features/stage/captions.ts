@@ -11,9 +11,9 @@ import {
   isDown,
   isServing,
   type StageCaption,
-  type StageInput,
-  type StageState,
-  type StageTone,
+  type ClusterDiagramInput,
+  type ClusterDiagramState,
+  type DiagramStatusColor,
 } from './stage-state.ts';
 
 /** How long the caption describes the latest notable event. After that, it describes the current state instead. */
@@ -22,9 +22,9 @@ const momentShownMs = 12_000;
 const blockedFromMs = 1000;
 
 /** The diagram's state before the caption and links are added. It still has all partitions of the topic. */
-type Scene = Omit<StageState, 'caption' | 'links'>;
+type Scene = Omit<ClusterDiagramState, 'caption' | 'links'>;
 
-export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
+export function buildStageCaption(input: ClusterDiagramInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
@@ -39,7 +39,7 @@ export function buildStageCaption(input: StageInput, scene: Scene): StageCaption
   return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
 
-const caption = (tone: StageTone, ...sentences: readonly string[]): StageCaption => ({
+const caption = (tone: DiagramStatusColor, ...sentences: readonly string[]): StageCaption => ({
   tone,
   text: sentences.filter((sentence) => sentence !== '').join(' '),
 });
@@ -62,7 +62,7 @@ function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEv
     .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
 }
 
-function describeMoment(moment: ReplayMoment, input: StageInput, scene: Scene): StageCaption | null {
+function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene: Scene): StageCaption | null {
   if (moment.kind === 'mark') {
     const { client, kind, partition } = moment.mark;
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
@@ -148,7 +148,7 @@ function describeDown({ brokers }: Scene): string {
  * Returns the controller that was active just before an event. The current state cannot be used, because the event may
  * have killed that controller.
  */
-function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): number | null {
+function controllerBefore({ monotonicMs }: JournalEvent, input: ClusterDiagramInput): number | null {
   const nowMs = monotonicMs - 1;
   const ageMs = input.cluster.facts.monotonicMs - nowMs;
   const cluster = (ageMs > 0 ? input.earlier(ageMs) : null) ?? input.cluster;

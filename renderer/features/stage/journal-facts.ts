@@ -2,7 +2,7 @@
 // only a few milliseconds, so only the journal shows the order of its steps.
 
 import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../../../main/contract/views.ts';
-import type { StageInput } from './stage-state.ts';
+import type { ClusterDiagramInput } from './stage-state.ts';
 
 /**
  * A journal event overrides the sampled state unless it is this much older than the sample. The sample already reflects
@@ -34,7 +34,7 @@ export type ControllerElection = {
   isWon: boolean;
 };
 
-export type JournalFacts = {
+export type JournalDerivedClusterState = {
   readonly processes: Map<number, BrokerView['process']>;
   readonly fenced: Map<number, boolean>;
   /** For each broker that is killed, crashed, frozen or without power, the time at which it stopped responding. */
@@ -54,9 +54,14 @@ export type JournalFacts = {
   election: ControllerElection | null;
 };
 
-export function extractJournalFacts({ cluster, events, nowMs, topic }: StageInput): JournalFacts {
+export function extractJournalFacts({
+  cluster,
+  events,
+  nowMs,
+  topic,
+}: ClusterDiagramInput): JournalDerivedClusterState {
   const { brokers, facts: sample } = cluster;
-  const facts: JournalFacts = {
+  const facts: JournalDerivedClusterState = {
     processes: new Map(brokers.map(({ id, process }) => [id, process])),
     fenced: new Map(brokers.map(({ id, registration }) => [id, registration === 'fenced'])),
     silentSinceMs: new Map(),
@@ -105,7 +110,7 @@ export function sourceBrokerOf({ source }: JournalEvent): number {
   return source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : -1;
 }
 
-function applySupervisorEvent(facts: JournalFacts, { entry, monotonicMs, wallMs }: JournalEvent): void {
+function applySupervisorEvent(facts: JournalDerivedClusterState, { entry, monotonicMs, wallMs }: JournalEvent): void {
   const { processes } = facts;
   if (entry.kind === 'process.killed' || entry.kind === 'process.powerLost') processes.set(entry.brokerId, 'killed');
   else if (entry.kind === 'process.paused') processes.set(entry.brokerId, 'paused');
@@ -121,7 +126,7 @@ function applySupervisorEvent(facts: JournalFacts, { entry, monotonicMs, wallMs 
   }
 }
 
-function applyQuorumEvent(facts: JournalFacts, event: JournalEvent, isRecent: boolean): void {
+function applyQuorumEvent(facts: JournalDerivedClusterState, event: JournalEvent, isRecent: boolean): void {
   const { entry, monotonicMs: atMs } = event;
   const node = sourceBrokerOf(event);
   const electionOf = (epoch: number, candidate: number): ControllerElection => {
@@ -149,7 +154,7 @@ function applyQuorumEvent(facts: JournalFacts, event: JournalEvent, isRecent: bo
   }
 }
 
-function applyPartitionEvent(facts: JournalFacts, event: JournalEvent, isRecent: boolean): void {
+function applyPartitionEvent(facts: JournalDerivedClusterState, event: JournalEvent, isRecent: boolean): void {
   const { entry, monotonicMs: atMs } = event;
   // A topic that is created again under the same name starts with new logs and epochs.
   if (entry.kind === 'topic.deleted') facts.partitions.clear();
@@ -171,7 +176,7 @@ function applyPartitionEvent(facts: JournalFacts, event: JournalEvent, isRecent:
   }
 }
 
-function noteNextTruncation(facts: JournalFacts, event: JournalEvent): void {
+function noteNextTruncation(facts: JournalDerivedClusterState, event: JournalEvent): void {
   const { entry, monotonicMs: atMs } = event;
   if (entry.kind !== 'replica.truncated') return;
   const { nextTruncations } = historyOf(facts, entry.partition);
@@ -179,7 +184,7 @@ function noteNextTruncation(facts: JournalFacts, event: JournalEvent): void {
   if (!nextTruncations.has(brokerId)) nextTruncations.set(brokerId, { from: entry.from, to: entry.to, atMs });
 }
 
-function historyOf({ partitions }: JournalFacts, partition: number): PartitionHistory {
+function historyOf({ partitions }: JournalDerivedClusterState, partition: number): PartitionHistory {
   const history = partitions.get(partition) ?? {
     epochStarts: new Map(),
     appliedEpochs: new Map(),

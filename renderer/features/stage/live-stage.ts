@@ -5,22 +5,22 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { buildStage } from './build-stage.ts';
 import { commitWindowMs, findClusterClients, findDrillClients, toStageClientEvents } from './stage-clients.ts';
-import type { StageInput, StageState } from './stage-state.ts';
+import type { ClusterDiagramInput, ClusterDiagramState } from './stage-state.ts';
 
 /** The minimum interval between the cluster samples that are kept for computing rates. */
 const sampleIntervalMsMin = 200;
 
-export type LiveStageOptions = Pick<StageInput, 'topic' | 'first'> & {
+export type LiveStageOptions = Pick<ClusterDiagramInput, 'topic' | 'first'> & {
   /** The time since the cluster model was received. */
   readonly ageMs: number;
   readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
 };
 
-export class LiveStage {
+export class LiveDiagramBuilder {
   #samples: ClusterModel[] = [];
   #journal: { readonly source: readonly JournalEvent[]; readonly sorted: readonly JournalEvent[] } | null = null;
 
-  at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveStageOptions): StageState {
+  at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveStageOptions): ClusterDiagramState {
     const sampledMs = cluster.facts.monotonicMs;
     this.#keep(cluster);
     const earlier = (age: number): ClusterModel | null => {

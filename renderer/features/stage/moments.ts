@@ -2,7 +2,7 @@
 // Related events form one moment, for example a broker's fencing and the leader elections that it causes.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
-import type { StageClientEvent, StageInput } from './stage-state.ts';
+import type { StageClientEvent, ClusterDiagramInput } from './stage-state.ts';
 
 /** Consecutive events of the same category are merged into one moment if they are at most this far apart. */
 const mergeMs = 80;
@@ -43,7 +43,7 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
   'drill.step': 'step',
 };
 
-type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
+type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
   readonly groupIds: readonly string[];
   /**
    * Whether to include the built-in workload's `client.recovered` events. They name no topic, so the caller must decide

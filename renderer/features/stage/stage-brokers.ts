@@ -5,8 +5,8 @@ import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { Fault } from '../../../main/core/faults.ts';
 import { affectsLink, computeLinkCondition, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
-import type { ControllerElection, JournalFacts } from './journal-facts.ts';
-import { isDown, type StageBroker, type StageInput, type StagePartition } from './stage-state.ts';
+import type { ControllerElection, JournalDerivedClusterState } from './journal-facts.ts';
+import { isDown, type StageBroker, type ClusterDiagramInput, type DiagramPartition } from './stage-state.ts';
 
 /** The `broker.session.timeout.ms` for each of a local cluster's timing profiles. */
 const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
@@ -20,19 +20,19 @@ const votesShownMs = 2500;
  * Returns the id of the active controller. Returns null if that controller's process is down or restarting, even if the
  * quorum has not noticed yet.
  */
-export function activeController({ controllerId, processes }: JournalFacts): number | null {
+export function activeController({ controllerId, processes }: JournalDerivedClusterState): number | null {
   const process = controllerId === null ? undefined : processes.get(controllerId);
   return process !== undefined && (isDown({ process }) || process === 'starting') ? null : controllerId;
 }
 
-export function recentElection({ election }: JournalFacts, nowMs: number): ControllerElection | null {
+export function recentElection({ election }: JournalDerivedClusterState, nowMs: number): ControllerElection | null {
   return election !== null && nowMs - election.atMs < votesShownMs ? election : null;
 }
 
 export function buildStageBrokers(
-  input: StageInput,
-  facts: JournalFacts,
-  partitions: readonly StagePartition[],
+  input: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
+  partitions: readonly DiagramPartition[],
 ): readonly StageBroker[] {
   const { brokers } = input.cluster;
   const counts = new Map(brokers.map(({ id }) => [id, { leaders: 0, replicas: 0, outOfSync: 0 }]));
@@ -73,7 +73,11 @@ export function buildStageBrokers(
  * Estimates the time until the controller fences a broker that has stopped sending heartbeats. Heartbeats are not in
  * the journal, so the timeout is counted from the fault that stopped them.
  */
-function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: JournalFacts): StageBroker['session'] {
+function estimateSession(
+  id: number,
+  { cluster, nowMs }: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
+): StageBroker['session'] {
   const { profile } = cluster.facts;
   const controllerId = activeController(facts);
   if (profile === null || controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
@@ -86,7 +90,7 @@ function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: Jour
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
 }
 
-function describeVote(id: number, facts: JournalFacts, nowMs: number): string | null {
+function describeVote(id: number, facts: JournalDerivedClusterState, nowMs: number): string | null {
   if (facts.processes.get(id) !== 'running') return null;
   if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Pre-vote for controller';
   const election = recentElection(facts, nowMs);

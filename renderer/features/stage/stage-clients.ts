@@ -5,9 +5,9 @@ import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../..
 import type { GroupView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
-import type { StageClientEvent, StageGroup, StageInput, StageProducer } from './stage-state.ts';
+import type { StageClientEvent, DiagramConsumerGroup, ClusterDiagramInput, DiagramProducer } from './stage-state.ts';
 
-type Clients = Pick<StageInput, 'producers' | 'groups'>;
+type Clients = Pick<ClusterDiagramInput, 'producers' | 'groups'>;
 
 /** A drill's producer is shown as stalled once its oldest unacknowledged record has waited this long. */
 const stalledFromMs = 200;
@@ -53,7 +53,7 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
   };
   const producers = Object.entries(latest?.producers ?? {})
     .filter(([, sample]) => (sample.topic ?? topic) === topic)
-    .map(([name, sample]): StageProducer => {
+    .map(([name, sample]): DiagramProducer => {
       const verdict = verdictOf?.(name);
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= stalledFromMs;
@@ -76,7 +76,7 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
         lost: verdict?.lost ?? null,
       };
     });
-  const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageGroup[] => {
+  const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): DiagramConsumerGroup[] => {
     const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
     if (view !== undefined && view.partitions.length > 0 && !reads(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
@@ -102,7 +102,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
   const hasWorkload = workload.running && workload.topic === topic;
   const rates = (cluster.partitions.get(topic) ?? []).flatMap(({ messagesInPerSecond }) => messagesInPerSecond ?? []);
   const total = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0);
-  const unnamed = (name: string, perSecond: number | null): StageProducer => ({
+  const unnamed = (name: string, perSecond: number | null): DiagramProducer => ({
     name,
     isAggregate: true,
     detail: 'from log growth',
@@ -111,7 +111,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
     stalledMs: 0,
     lost: null,
   });
-  const producers: StageProducer[] = [];
+  const producers: DiagramProducer[] = [];
   if (hasWorkload) {
     const stalledMs = workload.unavailableForMs ?? 0;
     producers.push({
@@ -130,7 +130,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
 
   const groups = cluster.groups
     .filter((group) => reads(group, topic))
-    .map((group): StageGroup => {
+    .map((group): DiagramConsumerGroup => {
       const isWorkload = hasWorkload && group.members.some(({ clientId }) => clientId === workloadClientId);
       const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
       return {

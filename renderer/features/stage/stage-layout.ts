@@ -1,14 +1,14 @@
 // Computes the layout of the cluster diagram. Brokers are stacked in the middle, so that the replica logs of one
 // partition line up and their ends can be compared. Pure.
 
-import type { StageLink, StageState } from './stage-state.ts';
+import type { DiagramNetworkLink, ClusterDiagramState } from './stage-state.ts';
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 
 /** The size class of a replica's log strip, which determines how much text is shown around it. */
 export type StripSize = 'large' | 'medium' | 'small';
 
-export type LinkShape = {
+export type LinkSvgGeometry = {
   /** An SVG path from the client or other broker (`peer`) to the broker. */
   readonly path: string;
   /** Arrowheads at the two ends, as SVG paths. */
@@ -49,7 +49,7 @@ const clamp = (value: number, least: number, most: number): number =>
  * Computes the positions of the brokers and clients in the diagram. `room` is the available height. The layout exceeds
  * it only if the broker cards would otherwise be too small to read.
  */
-export function layOutStage(stage: StageState, width: number, room: number): StageLayout {
+export function layOutStage(stage: ClusterDiagramState, width: number, room: number): StageLayout {
   const side = clamp(width * 0.145, 116, 172);
   const left = clamp(width * 0.085, 52, 130);
   const right = clamp(width * 0.125, 80, 170);
@@ -160,7 +160,10 @@ function stack(clients: readonly { readonly name: string }[], column: Box, heigh
 }
 
 /** Computes a link's SVG geometry. Returns null if one of its ends is not displayed. */
-export function computeLinkShape({ kind, peer, brokerId }: StageLink, layout: StageLayout): LinkShape | null {
+export function computeLinkSvgGeometry(
+  { kind, peer, brokerId }: DiagramNetworkLink,
+  layout: StageLayout,
+): LinkSvgGeometry | null {
   const broker = layout.brokers.get(brokerId);
   const clients = kind === 'produce' ? layout.producers : layout.groups;
   const other = typeof peer === 'number' ? layout.brokers.get(peer) : clients.get(peer);

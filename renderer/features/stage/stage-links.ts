@@ -3,15 +3,15 @@
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
-import type { JournalFacts } from './journal-facts.ts';
+import type { JournalDerivedClusterState } from './journal-facts.ts';
 import { recentElection } from './stage-brokers.ts';
 import {
   toFaultLinkEnd,
   isServing,
-  type StageInput,
-  type StageLink,
-  type StagePartition,
-  type StageProducer,
+  type ClusterDiagramInput,
+  type DiagramNetworkLink,
+  type DiagramPartition,
+  type DiagramProducer,
 } from './stage-state.ts';
 
 /**
@@ -25,14 +25,14 @@ const replicationWindowMs = 600;
  */
 const voteOnBusyLinkMs = 500;
 
-type Ends = Pick<StageLink, 'kind' | 'peer' | 'brokerId'>;
+type Ends = Pick<DiagramNetworkLink, 'kind' | 'peer' | 'brokerId'>;
 type Traffic = Ends & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
 
 export function buildStageLinks(
-  input: StageInput,
-  facts: JournalFacts,
-  partitions: readonly StagePartition[],
-): readonly StageLink[] {
+  input: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
+  partitions: readonly DiagramPartition[],
+): readonly DiagramNetworkLink[] {
   const links = new Map<string, Traffic>();
   const linkOf = (kind: Ends['kind'], peer: Ends['peer'], brokerId: number): Traffic => {
     const key = `${kind} ${peer} ${brokerId}`;
@@ -102,7 +102,12 @@ export function buildStageLinks(
     .sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
-function finishLink(key: string, link: Traffic, facts: JournalFacts, isVote: boolean): StageLink {
+function finishLink(
+  key: string,
+  link: Traffic,
+  facts: JournalDerivedClusterState,
+  isVote: boolean,
+): DiagramNetworkLink {
   const { kind, peer, brokerId } = link;
   const fault = faultOn(facts, toFaultLinkEnd(link), brokerId);
   const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
@@ -120,11 +125,15 @@ function finishLink(key: string, link: Traffic, facts: JournalFacts, isVote: boo
   };
 }
 
-function responds({ processes }: JournalFacts, brokerId: number): boolean {
+function responds({ processes }: JournalDerivedClusterState, brokerId: number): boolean {
   return isServing({ process: processes.get(brokerId) ?? 'absent' });
 }
 
-function faultOn({ faults }: JournalFacts, one: LinkEnd, other: number): Pick<StageLink, 'state' | 'label'> | null {
+function faultOn(
+  { faults }: JournalDerivedClusterState,
+  one: LinkEnd,
+  other: number,
+): Pick<DiagramNetworkLink, 'state' | 'label'> | null {
   if (faults.length === 0) return null;
   const there = computeLinkCondition(faults, one, other);
   const back = computeLinkCondition(faults, other, one);
@@ -134,7 +143,11 @@ function faultOn({ faults }: JournalFacts, one: LinkEnd, other: number): Pick<St
 }
 
 /** Returns each partition's share of the topic's traffic. A partition whose leader does not respond has none. */
-function trafficShares(input: StageInput, facts: JournalFacts, partitions: readonly StagePartition[]): number[] {
+function trafficShares(
+  input: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
+  partitions: readonly DiagramPartition[],
+): number[] {
   const views = input.cluster.partitions.get(input.topic) ?? [];
   const served = partitions.map(({ leader }) => (responds(facts, leader) ? 1 : 0));
   const rates = served.map((isServed, index) => isServed * (views[index]?.messagesInPerSecond ?? 0));
@@ -145,9 +158,9 @@ function trafficShares(input: StageInput, facts: JournalFacts, partitions: reado
 
 /** Returns a function that gives the growth of a follower's log in records per second, or 0 if it is unknown. */
 function replicationRates(
-  input: StageInput,
-  facts: JournalFacts,
-): (index: number, partition: StagePartition, brokerId: number) => number {
+  input: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
+): (index: number, partition: DiagramPartition, brokerId: number) => number {
   const { cluster, topic } = input;
   const before = input.earlier(replicationWindowMs);
   if (before === null || input.isOver || cluster.facts.external !== null) return () => 0;
@@ -172,10 +185,10 @@ function replicationRates(
  * before the last election is shown sending to the old leader until it finds the new one.
  */
 function produceTarget(
-  { name, stalledMs }: StageProducer,
-  { partition, leader }: StagePartition,
-  { marks, topic, nowMs }: StageInput,
-  facts: JournalFacts,
+  { name, stalledMs }: DiagramProducer,
+  { partition, leader }: DiagramPartition,
+  { marks, topic, nowMs }: ClusterDiagramInput,
+  facts: JournalDerivedClusterState,
 ): number {
   const election = facts.partitions.get(partition)?.election ?? null;
   if (election === null || stalledMs === 0 || election.atMs < nowMs - stalledMs) return leader;

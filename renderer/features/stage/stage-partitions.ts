@@ -2,8 +2,8 @@
 // change.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
-import type { JournalFacts, PartitionHistory } from './journal-facts.ts';
-import { isDown, isServing, type StagePartition, type StageReplica } from './stage-state.ts';
+import type { JournalDerivedClusterState, PartitionHistory } from './journal-facts.ts';
+import { isDown, isServing, type DiagramPartition, type DiagramReplica } from './stage-state.ts';
 
 /** How long truncated records stay visible. */
 const truncationShownMs = 30_000;
@@ -12,7 +12,11 @@ const sampleDelayMs = 250;
 /** The longest expected time from a follower learning of a new leader to truncating its log. */
 const firstFetchMs = 1000;
 
-export function buildStagePartition(view: PartitionView, facts: JournalFacts, nowMs: number): StagePartition {
+export function buildStagePartition(
+  view: PartitionView,
+  facts: JournalDerivedClusterState,
+  nowMs: number,
+): DiagramPartition {
   const history = facts.partitions.get(view.partition);
   const { leader, leaderEpoch } =
     history?.leadership && history.leadership.leaderEpoch >= view.leaderEpoch ? history.leadership : view;
@@ -35,7 +39,7 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
     .concat(view.highWatermark ?? []);
   const highWatermark = watermarks.length === 0 ? null : Math.max(...watermarks);
   const committed = highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity);
-  const endOf = ({ role, logEndOffset }: StageReplica): number | null => {
+  const endOf = ({ role, logEndOffset }: DiagramReplica): number | null => {
     if (role === 'leader') return leaderEnd;
     // Every replica in the ISR has all committed records, so raise an outdated log end offset to the high watermark.
     return role === 'in-sync' && logEndOffset !== null ? Math.max(logEndOffset, committed ?? 0) : logEndOffset;
@@ -53,11 +57,11 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
 
 function buildReplica(
   { brokerId, logEndOffset: sampled }: ReplicaView,
-  { leader, leaderEpoch, inSyncReplicas }: Pick<StagePartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>,
+  { leader, leaderEpoch, inSyncReplicas }: Pick<DiagramPartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>,
   history: PartitionHistory | undefined,
-  facts: JournalFacts,
+  facts: JournalDerivedClusterState,
   nowMs: number,
-): StageReplica {
+): DiagramReplica {
   const broker = { process: facts.processes.get(brokerId) ?? 'absent' };
   const isInSync = leader >= 0 && inSyncReplicas.includes(brokerId);
   const role = brokerId === leader ? 'leader' : isInSync ? 'in-sync' : 'out-of-sync';

@@ -1,15 +1,15 @@
 // Computes the state of the cluster diagram at any point in time of a saved drill run.
 
-import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStage } from './build-stage.ts';
 import { findReplayMoments } from './moments.ts';
 import { findDrillClients, toStageClientEvents } from './stage-clients.ts';
-import type { StageClientEvent, StageState } from './stage-state.ts';
+import type { StageClientEvent, ClusterDiagramState } from './stage-state.ts';
 
 export class StageReplay {
-  readonly #run: ReplayRecord;
+  readonly #run: DrillReplayData;
   /** The cluster model after each recorded update. Consecutive models share their unchanged parts. */
   readonly #samples: { readonly atMs: number; readonly cluster: ClusterModel }[] = [];
   readonly #first: ClusterModel;
@@ -18,7 +18,7 @@ export class StageReplay {
   /** The time at which acknowledged records were lost, for each producer that lost any. */
   readonly #lostAtMs = new Map<string, number>();
 
-  constructor(run: ReplayRecord) {
+  constructor(run: DrillReplayData) {
     this.#run = run;
     // Use `atMs`, the whole milliseconds since the run started, as each event's time. The playback position is rounded
     // in the same way, so seeking to an event includes it.
@@ -45,7 +45,7 @@ export class StageReplay {
       if (lost > 0) this.#lostAtMs.set(producer, this.#findLoss(producer));
   }
 
-  at(atMs: number, topic: string, first = 0): StageState {
+  at(atMs: number, topic: string, first = 0): ClusterDiagramState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
     // Whether the run read the logs back and counted lost records. Runs saved by earlier versions have no `ledgers`, so

@@ -1,19 +1,19 @@
 // The types and small helpers of the stage (the animated cluster diagram). The live view, the replay and the HTML
-// report all compute a `StageState` with `buildStage`, so they show the same picture for the same data.
+// report all compute a `ClusterDiagramState` with `buildStage`, so they show the same picture for the same data.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-export type StageTone = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
+export type DiagramStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
 /** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
 export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
   readonly monotonicMs: number;
 };
 
-export type StageInput = {
+export type ClusterDiagramInput = {
   /** The latest sample of the cluster that is not newer than `nowMs`. */
   readonly cluster: ClusterModel;
   /**
@@ -32,14 +32,14 @@ export type StageInput = {
    * The first partition whose replica logs are drawn. Links and broker totals still cover all partitions of the topic.
    */
   readonly first: number;
-  readonly producers: readonly StageProducer[];
-  readonly groups: readonly StageGroup[];
+  readonly producers: readonly DiagramProducer[];
+  readonly groups: readonly DiagramConsumerGroup[];
   readonly marks: readonly StageClientEvent[];
   /** True at the end of a replay. */
   readonly isOver: boolean;
 };
 
-export type StageProducer = {
+export type DiagramProducer = {
   readonly name: string;
   /** Set if the entry represents all unidentified producers. Its name is then a label such as "Other producers". */
   readonly isAggregate?: true;
@@ -57,7 +57,7 @@ export type StageProducer = {
   readonly lost: number | null;
 };
 
-export type StageGroup = {
+export type DiagramConsumerGroup = {
   readonly name: string;
   readonly groupId: string;
   readonly detail: string;
@@ -67,7 +67,7 @@ export type StageGroup = {
   readonly lag: number | null;
 };
 
-export type StageReplica = {
+export type DiagramReplica = {
   readonly brokerId: number;
   /** A `stale-leader` is a running former leader that has not yet learned that it was replaced. */
   readonly role: 'leader' | 'stale-leader' | 'in-sync' | 'out-of-sync';
@@ -80,7 +80,7 @@ export type StageReplica = {
   readonly truncated: { readonly from: number; readonly to: number } | null;
 };
 
-export type StagePartition = {
+export type DiagramPartition = {
   readonly partition: number;
   /** The leader's broker id, or −1 if the partition is offline. */
   readonly leader: number;
@@ -88,7 +88,7 @@ export type StagePartition = {
   readonly inSyncReplicas: readonly number[];
   readonly logStartOffset: number;
   readonly highWatermark: number | null;
-  readonly replicas: readonly StageReplica[];
+  readonly replicas: readonly DiagramReplica[];
 };
 
 export type StageBroker = {
@@ -117,7 +117,7 @@ export type StageBroker = {
   readonly outOfSync: number;
 };
 
-export type StageLink = {
+export type DiagramNetworkLink = {
   readonly key: string;
   readonly kind: 'produce' | 'replicate' | 'fetch';
   /** The link's other end: a producer name, a group name or, for a link between two brokers, the lower broker id. */
@@ -140,19 +140,19 @@ export type StageLink = {
   readonly label: string | null;
 };
 
-export type StageCaption = { readonly text: string; readonly tone: StageTone };
+export type StageCaption = { readonly text: string; readonly tone: DiagramStatusColor };
 
-export type StageState = {
+export type ClusterDiagramState = {
   readonly topic: string;
   readonly partitionCount: number;
   readonly isExternal: boolean;
   readonly controllerId: number | null;
   /** Sorted by rack, then by id. */
   readonly brokers: readonly StageBroker[];
-  readonly partitions: readonly StagePartition[];
-  readonly producers: readonly StageProducer[];
-  readonly groups: readonly StageGroup[];
-  readonly links: readonly StageLink[];
+  readonly partitions: readonly DiagramPartition[];
+  readonly producers: readonly DiagramProducer[];
+  readonly groups: readonly DiagramConsumerGroup[];
+  readonly links: readonly DiagramNetworkLink[];
   readonly caption: StageCaption;
 };
 
@@ -165,7 +165,7 @@ export function isDown({ process }: Pick<StageBroker, 'process'>): boolean {
 }
 
 /** Returns the link's peer in the form that network faults use: a broker id, or `clients`. */
-export function toFaultLinkEnd({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
+export function toFaultLinkEnd({ peer }: Pick<DiagramNetworkLink, 'peer'>): LinkEnd {
   return typeof peer === 'number' ? peer : 'clients';
 }
 

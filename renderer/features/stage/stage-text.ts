@@ -1,11 +1,18 @@
 // The labels of the cluster diagram, and its text version for screen readers.
 
 import { formatCount, formatDuration, formatList, formatRate, plural } from '../../text/format.ts';
-import type { StageBroker, StageLink, StagePartition, StageReplica, StageState, StageTone } from './stage-state.ts';
+import type {
+  StageBroker,
+  DiagramNetworkLink,
+  DiagramPartition,
+  DiagramReplica,
+  ClusterDiagramState,
+  DiagramStatusColor,
+} from './stage-state.ts';
 
-export type Label = { readonly text: string; readonly tone: StageTone };
+export type DiagramStatusLabel = { readonly text: string; readonly tone: DiagramStatusColor };
 
-const processLabels: Readonly<Record<StageBroker['process'], Label | null>> = {
+const processLabels: Readonly<Record<StageBroker['process'], DiagramStatusLabel | null>> = {
   running: null,
   starting: { text: 'Starting', tone: 'degraded' },
   paused: { text: 'Frozen', tone: 'frozen' },
@@ -17,7 +24,7 @@ const processLabels: Readonly<Record<StageBroker['process'], Label | null>> = {
   unreachable: { text: 'No response', tone: 'lost' },
 };
 
-export const roleLabels: Readonly<Record<StageReplica['role'], string>> = {
+export const roleLabels: Readonly<Record<DiagramReplica['role'], string>> = {
   leader: 'Leader',
   'stale-leader': 'Old leader',
   'in-sync': 'Follower',
@@ -28,13 +35,19 @@ export const externalClusterLimitsText =
   'A client sees leaders, ISRs and high watermarks. Followers’ logs, uncommitted records, sessions and votes are not visible from outside.';
 
 /** Returns the broker's status labels, the most important first. */
-export function brokerLabels({ process, isIsolated, isFenced, vote, faults }: StageBroker): readonly Label[] {
-  const labels: (Label | null)[] = [
+export function brokerLabels({
+  process,
+  isIsolated,
+  isFenced,
+  vote,
+  faults,
+}: StageBroker): readonly DiagramStatusLabel[] {
+  const labels: (DiagramStatusLabel | null)[] = [
     processLabels[process],
     isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
     isFenced ? { text: 'Fenced', tone: 'degraded' } : null,
     vote === null ? null : { text: vote, tone: 'accent' },
-    ...faults.map((text): Label => ({ text, tone: 'degraded' })),
+    ...faults.map((text): DiagramStatusLabel => ({ text, tone: 'degraded' })),
   ];
   return labels.filter((label) => label !== null);
 }
@@ -46,7 +59,7 @@ export function sessionText({ leftMs }: NonNullable<StageBroker['session']>): st
 /**
  * Returns the note for a replica's log, such as "3 diverged" or "5 uncommitted", or null if there is nothing to report.
  */
-export function replicaNote({ highWatermark }: StagePartition, replica: StageReplica): Label | null {
+export function replicaNote({ highWatermark }: DiagramPartition, replica: DiagramReplica): DiagramStatusLabel | null {
   const { logEndOffset, divergesAt, truncated } = replica;
   if (logEndOffset !== null && divergesAt !== null)
     return { text: `${formatCount(logEndOffset - divergesAt)} diverged`, tone: 'lost' };
@@ -59,9 +72,9 @@ export function replicaNote({ highWatermark }: StagePartition, replica: StageRep
 }
 
 export function describeReplica(
-  { topic, isExternal }: Pick<StageState, 'topic' | 'isExternal'>,
-  partition: StagePartition,
-  replica: StageReplica,
+  { topic, isExternal }: Pick<ClusterDiagramState, 'topic' | 'isExternal'>,
+  partition: DiagramPartition,
+  replica: DiagramReplica,
 ): string {
   const { role, leaderEpoch, logEndOffset } = replica;
   const subject = `${topic}-${partition.partition}: ${roleLabels[role]}`;
@@ -73,20 +86,20 @@ export function describeReplica(
   return `${subject}, epoch ${leaderEpoch}, log end ${end}${watermark}${note ? `, ${note.text}` : ''}`;
 }
 
-export function linkName({ kind, peer, brokerId }: StageLink): string {
+export function linkName({ kind, peer, brokerId }: DiagramNetworkLink): string {
   if (kind === 'replicate') return `Link between brokers ${peer} and ${brokerId}`;
   return kind === 'produce' ? `Link from ${peer} to broker ${brokerId}` : `Link from broker ${brokerId} to ${peer}`;
 }
 
 /** Returns the link's fault, state or rate, or '' if there is nothing to report. */
-export function linkLabel({ label, state, toBroker, fromBroker, kind }: StageLink): string {
+export function linkLabel({ label, state, toBroker, fromBroker, kind }: DiagramNetworkLink): string {
   if (label !== null) return label;
   if (state === 'blocked') return kind === 'produce' ? 'blocked' : '';
   return toBroker + fromBroker > 0 ? `${formatRate(toBroker + fromBroker)}/s` : '';
 }
 
 /** Returns the text version of the diagram, with one entry per producer, broker, labeled link and consumer group. */
-export function describeStage(stage: StageState): readonly string[] {
+export function describeDiagramAsText(stage: ClusterDiagramState): readonly string[] {
   const { producers, brokers, partitions, links, groups } = stage;
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;

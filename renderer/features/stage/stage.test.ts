@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { testClusterView, testEvent, testPartition, testTopic } from '../../state/fixtures.test-data.ts';
-import { LiveStage } from './live-stage.ts';
+import { LiveDiagramBuilder } from './live-stage.ts';
 import { type Box, layOutStage } from './stage-layout.ts';
 import { StageReplay } from './stage-replay.ts';
-import { type StageState, drawnPartitionsMax } from './stage-state.ts';
-import { describeStage } from './stage-text.ts';
-import { computeStripCells } from './strip-cells.ts';
+import { type ClusterDiagramState, drawnPartitionsMax } from './stage-state.ts';
+import { describeDiagramAsText } from './stage-text.ts';
+import { computeReplicaLogCellRanges } from './strip-cells.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
   Array.from({ length: count }, (_, index) => ({
@@ -36,13 +36,13 @@ const brokers = (count: number, racks = 0): BrokerView[] =>
 
 const partitions = (count: number) => Array.from({ length: count }, (_, index) => testPartition('orders', index));
 
-function stageOf(changes: Partial<ClusterView>, live = new LiveStage(), first = 0): StageState {
+function stageOf(changes: Partial<ClusterView>, live = new LiveDiagramBuilder(), first = 0): ClusterDiagramState {
   const cluster = buildClusterModel(testClusterView({ brokers: brokers(3), partitions: partitions(1), ...changes }));
   return live.at(cluster, { topic: 'orders', first, ageMs: 0 });
 }
 
 test("a replication link's rate equals the growth rate of the follower's log, and is zero on an idle cluster", () => {
-  const live = new LiveStage();
+  const live = new LiveDiagramBuilder();
   expect(stageOf({}, live).links.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
   const grown = testPartition('orders', 0, { messagesInPerSecond: 50 });
   const replicas = grown.replicas.map((each) => ({ ...each, logEndOffset: each.brokerId === 3 ? 100 : 150 }));
@@ -63,7 +63,7 @@ test('an ISR shrink event overrides the sampled ISR only while the event is rece
 });
 
 test('only six of thousands of partitions are drawn, but the broker totals count every partition', () => {
-  const stage = stageOf({ partitions: partitions(5000) }, new LiveStage(), 600);
+  const stage = stageOf({ partitions: partitions(5000) }, new LiveDiagramBuilder(), 600);
   expect(stage.partitions.map(({ partition }) => partition)).toEqual([600, 601, 602, 603, 604, 605]);
   expect(stage.brokers[0]).toMatchObject({ leaders: 5000, replicas: 5000 });
 });
@@ -75,7 +75,7 @@ test('one uncommitted record still gets a cell next to a million committed recor
     logEndOffset: each.brokerId === 1 ? 1_000_001 : 1_000_000,
   }));
   const [partition] = stageOf({ partitions: [{ ...base, replicas }] }).partitions;
-  const cells = partition?.replicas.map((replica) => computeStripCells(partition, replica, 20));
+  const cells = partition?.replicas.map((replica) => computeReplicaLogCellRanges(partition, replica, 20));
   expect(cells?.map(({ committed, uncommitted }) => [committed.to, uncommitted.to - uncommitted.from])).toEqual([
     [12, 1],
     [12, 0],
@@ -134,12 +134,12 @@ test('an outdated report from the leader does not lower the high watermark repor
 });
 
 test('describeStage omits log end offsets and follower epochs for an external cluster', () => {
-  const text = describeStage({ ...stageOf({}), isExternal: true }).join(' ');
+  const text = describeDiagramAsText({ ...stageOf({}), isExternal: true }).join(' ');
   expect(text).toContain('orders-0: Leader, epoch 0, high watermark 100.');
   expect(text).toContain('orders-0: Follower.');
   expect(text).not.toContain('log end');
 });
 
 test('describeStage labels unidentified producers as "Producers"', () => {
-  expect(describeStage(stageOf({}))[0]).toMatch(/^Producers: /);
+  expect(describeDiagramAsText(stageOf({}))[0]).toMatch(/^Producers: /);
 });

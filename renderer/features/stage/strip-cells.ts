@@ -1,7 +1,7 @@
 // Maps offsets to the cells in which the cluster diagram draws a replica's log. The scale is not linear, so that a few
 // uncommitted records are visible next to a million committed ones. All replicas of a partition use the same scale.
 
-import type { StagePartition, StageReplica } from './stage-state.ts';
+import type { DiagramPartition, DiagramReplica } from './stage-state.ts';
 
 /**
  * An offset range's width is proportional to its weight, `records / (records + halfWidthRecords)`. A range of this many
@@ -18,7 +18,7 @@ const fullWeight = 2.1;
 
 export type CellRange = { readonly from: number; readonly to: number };
 
-export type StripCells = {
+export type ReplicaLogCellRanges = {
   readonly committed: CellRange;
   readonly uncommitted: CellRange;
   readonly diverged: CellRange;
@@ -35,7 +35,7 @@ export type StripCells = {
  * Returns a function that maps an offset to a cell boundary between 0 and `cells`. It knows only the offsets at which
  * the drawing changes, such as the high watermark and the log end offsets, and returns 0 for any other.
  */
-function createCellScale(partition: StagePartition, cells: number): (offset: number) => number {
+function createCellScale(partition: DiagramPartition, cells: number): (offset: number) => number {
   const { logStartOffset, highWatermark, replicas } = partition;
   const marks = replicas.flatMap(({ logEndOffset, divergesAt, truncated }) => [
     logEndOffset,
@@ -67,7 +67,11 @@ function createCellScale(partition: StagePartition, cells: number): (offset: num
   return (offset) => boundaries.get(offset) ?? 0;
 }
 
-export function computeStripCells(partition: StagePartition, replica: StageReplica, cells: number): StripCells {
+export function computeReplicaLogCellRanges(
+  partition: DiagramPartition,
+  replica: DiagramReplica,
+  cells: number,
+): ReplicaLogCellRanges {
   const cellOf = createCellScale(partition, cells);
   const end = replica.logEndOffset ?? 0;
   const valid = replica.divergesAt ?? end;

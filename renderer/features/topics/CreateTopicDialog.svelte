@@ -13,7 +13,7 @@
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
-  import { readConfigLines } from '../../text/config-lines.ts';
+  import { parseConfigLines } from '../../text/config-lines.ts';
   import { readableConfigValue } from './topic-configs.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -96,7 +96,7 @@
     );
   });
 
-  const configs = $derived(readConfigLines(configText));
+  const configs = $derived(parseConfigLines(configText));
   /** Maps Kafka error codes to the form field beside which the error is shown. */
   const fields: Readonly<Record<string, 'topic' | 'partitions' | 'replicationFactor' | 'configs'>> = {
     INVALID_TOPIC_EXCEPTION: 'topic',

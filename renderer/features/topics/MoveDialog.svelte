@@ -17,7 +17,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import {
-    partitionViewName,
+    topicPartitionNameOf,
     type ReassignmentPlan,
     planReassignments,
     setPreferredLeader,
@@ -61,7 +61,7 @@
   const hasArrived = $derived(
     sent.size > 0 &&
       rows.every((each) => {
-        const wanted = sent.get(partitionViewName(each));
+        const wanted = sent.get(topicPartitionNameOf(each));
         return wanted === undefined || (each.move === undefined && replicaBrokerIds(each).join() === wanted.join());
       }),
   );
@@ -75,7 +75,7 @@
       factor = null;
       if (request === null) return;
       if ('offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
-      else plan = new Map(request.moves?.map((move) => [partitionViewName(move), move.replicas]));
+      else plan = new Map(request.moves?.map((move) => [topicPartitionNameOf(move), move.replicas]));
     });
   });
 
@@ -109,7 +109,7 @@
   async function apply(): Promise<void> {
     const wanted = plan;
     const moves = rows.flatMap((each) => {
-      const replicas = wanted.get(partitionViewName(each));
+      const replicas = wanted.get(topicPartitionNameOf(each));
       return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
     });
     if (!(await send(moves))) return;
@@ -119,8 +119,8 @@
 
   async function cancel(some: readonly PartitionView[]): Promise<void> {
     if (!(await send(some.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
-    sent = new Map([...sent].filter(([name]) => !some.some((each) => partitionViewName(each) === name)));
-    note = `${some.length === 1 && some[0] ? partitionViewName(some[0]) : plural(some.length, 'partition')}: cancelled. The replicas are where they were.`;
+    sent = new Map([...sent].filter(([name]) => !some.some((each) => topicPartitionNameOf(each) === name)));
+    note = `${some.length === 1 && some[0] ? topicPartitionNameOf(some[0]) : plural(some.length, 'partition')}: cancelled. The replicas are where they were.`;
   }
 
   const columns = $derived<readonly Column<PartitionView>[]>([
@@ -128,7 +128,7 @@
       id: 'partition',
       label: 'Partition',
       width: isOneTopic ? 74 : 170,
-      text: (row) => (isOneTopic ? `${row.partition}` : partitionViewName(row)),
+      text: (row) => (isOneTopic ? `${row.partition}` : topicPartitionNameOf(row)),
       keepsEnd: true,
     },
     { id: 'now', label: 'Now', width: 90, quiet: true, text: (row) => replicaBrokerIds(row).join(', ') },
@@ -139,7 +139,7 @@
 
 {#snippet wantedCell(row: PartitionView)}
   {@const wanted = targetReplicas(plan, row)}
-  <span class="choices" class:changed={plan.has(partitionViewName(row))}>
+  <span class="choices" class:changed={plan.has(topicPartitionNameOf(row))}>
     {#each brokers as id (id)}
       <label
         ><input
@@ -224,7 +224,7 @@
       </div>
     {/if}
     <div class="table" style:height="min(46vh, {30 + 28 * Math.max(3, rows.length)}px)">
-      <DataTable {rows} {columns} keyOf={partitionViewName} label="Replicas by partition" />
+      <DataTable {rows} {columns} keyOf={topicPartitionNameOf} label="Replicas by partition" />
     </div>
     <p class="note" role="status">
       {#if plan.size === 0}{note || (moving.length > 0 ? '' : 'Select the brokers for each partition.')}

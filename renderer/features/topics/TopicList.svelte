@@ -5,7 +5,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
   import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
-  import { toggled } from '../../state/toggled.ts';
+  import { withItemToggled } from '../../state/toggled.ts';
   import { describeReassignmentProgress } from './partition-moves.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRowCache } from './topic-rows.ts';
@@ -68,7 +68,7 @@
   const chosen = $derived(rows.filter((row) => marked.has(row.topic)).map((row) => row.topic));
   const deletable = $derived(rows.filter((row) => marked.has(row.topic) && !row.internal).map((row) => row.topic));
   function mark({ topic }: TopicRow): void {
-    marked = toggled(marked, topic);
+    marked = withItemToggled(marked, topic);
   }
 
   const columns: readonly Column<TopicRow>[] = [

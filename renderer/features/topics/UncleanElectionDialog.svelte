@@ -3,7 +3,7 @@
   import type { UncleanElectionPrediction } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { toggled } from '../../state/toggled.ts';
+  import { withItemToggled } from '../../state/toggled.ts';
   import { countRecordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -34,7 +34,7 @@
   );
 
   function toggle(partition: number): void {
-    excludedPartitions = toggled(excludedPartitions, partition);
+    excludedPartitions = withItemToggled(excludedPartitions, partition);
   }
 
   async function elect(): Promise<void> {

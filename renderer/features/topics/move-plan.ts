@@ -19,7 +19,7 @@ export type ReassignmentGoal =
   | { readonly kind: 'factor'; readonly factor: number }
   | { readonly kind: 'empty'; readonly brokerId: number };
 
-export const partitionViewName = ({ topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): string =>
+export const topicPartitionNameOf = ({ topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): string =>
   partitionName(topic, partition);
 
 export function replicaBrokerIds(partition: PartitionView): readonly number[] {
@@ -27,7 +27,7 @@ export function replicaBrokerIds(partition: PartitionView): readonly number[] {
 }
 
 export function targetReplicas(plan: ReassignmentPlan, partition: PartitionView): readonly number[] {
-  return plan.get(partitionViewName(partition)) ?? replicaBrokerIds(partition);
+  return plan.get(topicPartitionNameOf(partition)) ?? replicaBrokerIds(partition);
 }
 
 /** Adds a broker to the end of the replica list, or removes it. The only remaining replica cannot be removed. */
@@ -52,8 +52,8 @@ function withTargetReplicas(
   wanted: readonly number[],
 ): ReassignmentPlan {
   const next = new Map(plan);
-  if (wanted.join() === replicaBrokerIds(partition).join()) next.delete(partitionViewName(partition));
-  else next.set(partitionViewName(partition), wanted);
+  if (wanted.join() === replicaBrokerIds(partition).join()) next.delete(topicPartitionNameOf(partition));
+  else next.set(topicPartitionNameOf(partition), wanted);
   return next;
 }
 
@@ -103,7 +103,7 @@ export function estimateReassignmentCost(
   let bytes = 0;
   let isPartial = false;
   for (const partition of partitions) {
-    const wanted = plan.get(partitionViewName(partition));
+    const wanted = plan.get(topicPartitionNameOf(partition));
     if (wanted === undefined) continue;
     const size = leaderBytesOf(partition);
     const now = replicaBrokerIds(partition);

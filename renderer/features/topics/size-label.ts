@@ -1,10 +1,10 @@
 // Returns the label and tooltip for a topic's or partition's size. For an external cluster, the label is "Local size".
 // Its brokers do not report data in tiered storage, so "Size 0 B" would wrongly suggest an empty topic.
 
-import type { ClusterFacts } from '../../state/cluster-model.ts';
+import type { ClusterWideState } from '../../state/cluster-model.ts';
 
 export function sizeLabelAndTooltip(
-  { external }: Pick<ClusterFacts, 'external'>,
+  { external }: Pick<ClusterWideState, 'external'>,
   tip: string,
 ): { label: string; tip: string } {
   return external === null

@@ -8,14 +8,14 @@
   import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import type { DroppedProject } from '../../state/workspace-actions.svelte.ts';
+  import type { DroppedProjectFiles } from '../../state/workspace-actions.svelte.ts';
   import { formatBytes } from '../../text/format.ts';
   import { plural } from '../../../main/rehearsal/timeline/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
 
-  const { project }: { project: DroppedProject } = $props();
+  const { project }: { project: DroppedProjectFiles } = $props();
   const { router, workspaceActions } = getPage();
   let summary = $state.raw<ProjectSummary | null>(null);
   let name = $state('');

@@ -9,7 +9,7 @@
   import { getPage } from '../../state/context.ts';
   import { requestDebounced } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
-  import { readConfigLines } from '../../text/config-lines.ts';
+  import { parseConfigLines } from '../../text/config-lines.ts';
   import { profileDescriptions } from '../../state/status-styles.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -74,7 +74,7 @@
     workspaceActions.close();
   }
 
-  const configs = $derived(readConfigLines(configText));
+  const configs = $derived(parseConfigLines(configText));
   const rackList = $derived(racks.trim() === '' ? [] : racks.split(',').map((rack) => rack.trim() || null));
   const rackProblem = $derived(rackList.length > brokers ? `${rackList.length} racks for ${brokers} brokers.` : null);
   const errors = $derived(problems.filter(({ severity }) => severity === 'error'));

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 
 export const toolRecordBytes = 1000;
 
-export type ToolTarget = { readonly jars: string; readonly bootstrap: string; readonly topic: string };
+export type KafkaToolOptions = { readonly jars: string; readonly bootstrap: string; readonly topic: string };
 
 export function hasKafkaTools(jars: string): boolean {
   return readdirSync(jars).some((name) => /^kafka-tools-\d.*\.jar$/.test(name));
@@ -14,7 +14,7 @@ export function hasKafkaTools(jars: string): boolean {
 
 /** Runs kafka-e2e-latency, which sends one record at a time with acks=all and waits until it is consumed. */
 export async function measureEndToEndLatency(
-  target: ToolTarget,
+  target: KafkaToolOptions,
   records: number,
 ): Promise<{ readonly meanMs: number; readonly p99Ms: number }> {
   const output = await runTool('EndToEndLatency', target, records, ['--producer-acks', 'all']);
@@ -22,7 +22,7 @@ export async function measureEndToEndLatency(
 }
 
 /** Runs kafka-producer-perf-test with acks=all and no rate limit. Returns the throughput in MB/s. */
-export async function measureProducerThroughput(target: ToolTarget, records: number): Promise<number> {
+export async function measureProducerThroughput(target: KafkaToolOptions, records: number): Promise<number> {
   const options = ['--throughput', '-1', '--command-property', 'acks=all', 'batch.size=65536'];
   const output = await runTool('ProducerPerformance', target, records, options);
   if (lastNumber(output, /^(\d+) records sent/gm) !== records) throw new Error(`records were not sent: ${output}`);
@@ -30,7 +30,12 @@ export async function measureProducerThroughput(target: ToolTarget, records: num
   return (lastNumber(output, /([\d.]+) records\/sec/g) * toolRecordBytes) / 1e6;
 }
 
-async function runTool(name: string, target: ToolTarget, records: number, options: readonly string[]): Promise<string> {
+async function runTool(
+  name: string,
+  target: KafkaToolOptions,
+  records: number,
+  options: readonly string[],
+): Promise<string> {
   const java = ['-Xmx512m', '-Duser.language=en', '-cp', `${target.jars}/*`, `org.apache.kafka.tools.${name}`];
   const where = ['--bootstrap-server', target.bootstrap, '--topic', target.topic];
   const load = ['--num-records', String(records), '--record-size', String(toolRecordBytes)];

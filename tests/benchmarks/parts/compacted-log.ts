@@ -14,7 +14,7 @@ const keys = 2000;
 const batches = 200;
 const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '8388608', 'min.cleanable.dirty.ratio': '0.01' };
 
-export class CompactedLog {
+export class CompactedTopicFixture {
   readonly leader: NodeAddress;
   readonly #name: string;
   readonly #topicId: string;
@@ -27,11 +27,11 @@ export class CompactedLog {
     this.#client = client;
   }
 
-  static async create({ cluster, observer }: BenchmarkContext, name: string): Promise<CompactedLog> {
+  static async create({ cluster, observer }: BenchmarkContext, name: string): Promise<CompactedTopicFixture> {
     const { topicId, partitions } = await observer.createTopic(name, 1, configs);
     const leader = cluster.nodes.find(({ id }) => id === partitions[0]?.leaderId);
     if (leader === undefined) throw new Error('the topic has no leader');
-    return new CompactedLog(name, topicId, leader, await connectClient(leader));
+    return new CompactedTopicFixture(name, topicId, leader, await connectClient(leader));
   }
 
   /** Writes about 87 MB and resolves once compaction has reduced the log to less than a third of that. */

@@ -4,7 +4,7 @@
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { pause } from '../clusters/cluster.ts';
-import { CompactedLog } from './compacted-log.ts';
+import { CompactedTopicFixture } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
@@ -31,7 +31,7 @@ export const compactionBenchmark: Benchmark = {
   figures: [shrunk, cpu],
   run: async (input) => {
     await lowerCleanerBackoff(input);
-    const log = await CompactedLog.create(input, 'compaction');
+    const log = await CompactedTopicFixture.create(input, 'compaction');
     try {
       await pause(defaultBackoffMs);
       const pids = [...input.cluster.brokerPids().values()];

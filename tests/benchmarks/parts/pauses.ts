@@ -5,7 +5,7 @@ import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { pollUntil, type NodeAddress } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs } from '../load/bystander.ts';
-import { CompactedLog } from './compacted-log.ts';
+import { CompactedTopicFixture } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
@@ -28,7 +28,7 @@ export const brokerPausesBenchmark: Benchmark = {
 };
 
 async function whileCompacting(input: BenchmarkContext): Promise<number> {
-  const log = await CompactedLog.create(input, 'compacted');
+  const log = await CompactedTopicFixture.create(input, 'compacted');
   try {
     return await measureLongestResponseWaitMs([log.leader], () => log.fillAndShrink());
   } finally {

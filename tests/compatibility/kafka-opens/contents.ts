@@ -18,7 +18,7 @@ const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zs
 export const recordsPerBatch = 20;
 export const consumerGroupId = 'billing';
 /** The log start offset of partition 2 of the topic `plain` after its oldest records are deleted. */
-export const trimmedStartOffset = 30;
+export const logStartOffsetAfterDeletion = 30;
 
 /**
  * The client-side state of an idempotent producer. The test keeps using this state after Kafka has taken over
@@ -48,7 +48,7 @@ export async function fillCluster(wire: RetryingClient): Promise<IdempotentProdu
   }
   for (let round = 0; round < 3; round++) await produceBatch(wire, producer, 'compacted', 0, 'none');
   await produceBatch(wire, producer, 'stamped', 0, 'lz4');
-  await deleteBefore(wire, 'plain', 2, trimmedStartOffset);
+  await deleteBefore(wire, 'plain', 2, logStartOffsetAfterDeletion);
   await setClusterDefault(wire, 'log.retention.ms', '86400000');
   await commit(wire, 'plain', [7, 8, 35]);
   await transactions(wire);

@@ -14,7 +14,7 @@ const complaint = /exception|mismatch|isvalid: false|out of order|not consecutiv
 
 const zeros = ' (zeros kept ahead)';
 
-export type DumpLogResult = { readonly files: number; readonly complaints: readonly string[] };
+export type DumpLogSegmentsResult = { readonly files: number; readonly complaints: readonly string[] };
 
 /**
  * Runs DumpLogSegments on a node's log directory.
@@ -27,7 +27,7 @@ export async function runDumpLogSegments(
   directory: string,
   outputDirectory: string,
   isKilled: boolean,
-): Promise<DumpLogResult> {
+): Promise<DumpLogSegmentsResult> {
   const files = {
     data: [] as string[],
     metadata: [] as string[],

@@ -19,7 +19,7 @@ import {
   untilClusterInSync,
   type BrokerProperties,
 } from './nodes.ts';
-import type { StageContext } from './stage.ts';
+import type { InteroperabilityStageContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 /** The id of the Highwater node that is replaced by a Kafka node. */
@@ -32,7 +32,7 @@ type Quorum = {
   readonly directories: ReadonlyMap<number, string>;
 };
 
-export async function runDynamicVotersStage({ jars, directory, say }: StageContext): Promise<string[]> {
+export async function runDynamicVotersStage({ jars, directory, say }: InteroperabilityStageContext): Promise<string[]> {
   const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));

@@ -21,7 +21,7 @@ import {
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { readBatches } from './reading.ts';
-import type { StageContext } from './stage.ts';
+import type { InteroperabilityStageContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const topic = 'under-fire';
@@ -29,7 +29,11 @@ const partitions = [0, 1, 2];
 /** A killed node is restarted only after this many batches have been written to each partition without it. */
 const batchesPerKill = 5;
 
-export async function runMixedClusterFailoverStage({ jars, directory, say }: StageContext): Promise<string[]> {
+export async function runMixedClusterFailoverStage({
+  jars,
+  directory,
+  say,
+}: InteroperabilityStageContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedCluster.up(jars, directory);
   const { wire } = cluster;

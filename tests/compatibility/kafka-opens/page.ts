@@ -4,14 +4,14 @@ import { formatProvenanceLine } from '../../support/reports.ts';
 import { formatRecordCountTable, type RecordCountComparison } from './counts.ts';
 import { interoperabilityStages } from './stages.ts';
 
-export type StageOutcome = {
+export type InteroperabilityStageOutcome = {
   readonly name: string;
   readonly problems: readonly string[];
   readonly handovers: readonly RecordCountComparison[];
 };
 
 /** Renders the report. If a test stage was run more than once, its last outcome is used. */
-export function renderReport(outcomes: readonly StageOutcome[]): string {
+export function renderReport(outcomes: readonly InteroperabilityStageOutcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
   const known = interoperabilityStages.flatMap(({ name, title }) => {
     const outcome = last.get(name);

@@ -9,9 +9,9 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
 import { compareRecordCounts, type RecordCountComparison } from './counts.ts';
-import type { StageContext } from './stage.ts';
+import type { InteroperabilityStageContext } from './stage.ts';
 import { interoperabilityStages } from './stages.ts';
-import { renderReport, type StageOutcome } from './page.ts';
+import { renderReport, type InteroperabilityStageOutcome } from './page.ts';
 import { resolveCliPath } from './nodes.ts';
 
 const usage = `usage: npm run kafka-opens -- --kafka-libs DIR [options]
@@ -43,13 +43,13 @@ async function main(): Promise<number> {
   const chosen = interoperabilityStages.filter(({ name }) => only?.includes(name) ?? true);
   const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'kafka-opens-'));
   mkdirSync(directory, { recursive: true });
-  const outcomes: StageOutcome[] = [];
+  const outcomes: InteroperabilityStageOutcome[] = [];
   for (const stage of chosen) {
     const startedMs = performance.now();
     const own = join(directory, stage.name);
     mkdirSync(own);
     const handovers: RecordCountComparison[] = [];
-    const setting: StageContext = {
+    const setting: InteroperabilityStageContext = {
       jars,
       directory: own,
       say: (text) => console.log(`  ${text}`),
@@ -66,7 +66,7 @@ async function main(): Promise<number> {
   else console.log(`directories and logs are in ${directory}`);
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(outcomes, null, 2)}\n`);
   const earlier = (values.with?.split(',') ?? []).flatMap(
-    (file) => JSON.parse(readFileSync(file, 'utf8')) as StageOutcome[],
+    (file) => JSON.parse(readFileSync(file, 'utf8')) as InteroperabilityStageOutcome[],
   );
   if (values['write-docs'] === true) {
     writeFileSync(join(findProjectRoot(), 'docs/reports/kafka-opens.md'), renderReport([...earlier, ...outcomes]));

@@ -2,7 +2,7 @@
 
 import type { ClusterState } from './facts.ts';
 
-export type StageContext = {
+export type InteroperabilityStageContext = {
   readonly jars: string;
   readonly directory: string;
   say(text: string): void;
@@ -16,5 +16,5 @@ export type StageContext = {
 export type InteroperabilityStage = {
   readonly name: string;
   readonly title: string;
-  run(setting: StageContext): Promise<readonly string[]>;
+  run(setting: InteroperabilityStageContext): Promise<readonly string[]>;
 };

@@ -7,7 +7,7 @@ import { findFreePorts } from '../../benchmarks/clusters/cluster.ts';
 import {
   checkProducerState,
   createTopic,
-  trimmedStartOffset,
+  logStartOffsetAfterDeletion,
   fillCluster,
   consumerGroupId,
   initIdempotentProducer,
@@ -33,7 +33,7 @@ import {
 import { checkWithMetadataShell, hasMetadataShell } from './metadata-shell.ts';
 import { runRollingNodeSwapStage, runSecuredRollingNodeSwapStage } from './mixed.ts';
 import { runMixedClusterFailoverStage } from './mixed-kills.ts';
-import type { StageContext, InteroperabilityStage } from './stage.ts';
+import type { InteroperabilityStageContext, InteroperabilityStage } from './stage.ts';
 import { RetryingClient } from './wire.ts';
 
 export const interoperabilityStages: readonly InteroperabilityStage[] = [
@@ -90,7 +90,7 @@ function renameForCaseClash(cluster: string): void {
 }
 
 async function runHandoverStage(
-  setting: StageContext,
+  setting: InteroperabilityStageContext,
   isKilled: boolean,
   prepare: (cluster: string) => void = () => undefined,
 ): Promise<string[]> {
@@ -102,7 +102,7 @@ async function runHandoverStage(
   const producer = await fillCluster(wire);
   await untilClusterInSync(wire);
   const before = await readClusterState(wire, read);
-  await untilLogStartCheckpointed(original, 'plain', 2, trimmedStartOffset);
+  await untilLogStartCheckpointed(original, 'plain', 2, logStartOffsetAfterDeletion);
   await (isKilled ? ours.kill() : ours.down());
   say(`ours is ${isKilled ? 'killed' : 'stopped'}: ${count(before)}`);
 
@@ -134,7 +134,7 @@ async function runHandoverStage(
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function checkWithOfflineTools(
-  { jars, directory, say }: StageContext,
+  { jars, directory, say }: InteroperabilityStageContext,
   cluster: string,
   isKilled: boolean,
   topics: readonly string[],
@@ -167,7 +167,7 @@ function topicsOf(facts: ClusterState): string[] {
  * Returns the cluster's final state.
  */
 async function verifyOnKafka(
-  { jars, directory, say, handedOver }: StageContext,
+  { jars, directory, say, handedOver }: InteroperabilityStageContext,
   run: {
     properties: readonly BrokerProperties[];
     wire: RetryingClient;
@@ -209,7 +209,12 @@ function checkProducerContinues(
   );
 }
 
-async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageContext): Promise<string[]> {
+async function runKafkaCreatedStage({
+  jars,
+  directory,
+  say,
+  handedOver,
+}: InteroperabilityStageContext): Promise<string[]> {
   const problems: string[] = [];
   const ports = await findFreePorts(6);
   const properties = nodeIds.map((id) => kafkaProperties(id, ports, join(directory, `node-${id}`)));
@@ -225,7 +230,7 @@ async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageC
   const producer = await fillCluster(wire);
   await untilClusterInSync(wire, nodes);
   let facts = await readClusterState(wire, read);
-  await untilLogStartCheckpointed(directory, 'plain', 2, trimmedStartOffset);
+  await untilLogStartCheckpointed(directory, 'plain', 2, logStartOffsetAfterDeletion);
   for (const isKilled of [false, true]) {
     await Promise.all(nodes.map((node) => (isKilled ? node.kill() : node.stop())));
     say(`Kafka is ${isKilled ? 'killed' : 'stopped'}: ${count(facts)}`);

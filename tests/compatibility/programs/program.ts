@@ -33,25 +33,25 @@ export type PreparedProgram = {
   cases(around: ProgramCaseContext): readonly ProgramTestCase[];
 };
 
-export type CaseResult = { readonly name: string; readonly ms: number } & (
+export type ProgramCaseResult = { readonly name: string; readonly ms: number } & (
   { readonly is: 'ok'; readonly answer: string } | { readonly is: 'failed'; readonly why: string }
 );
 
 export type ProgramResult = { readonly name: string } & (
-  | { readonly version: string; readonly cases: readonly CaseResult[] }
+  | { readonly version: string; readonly cases: readonly ProgramCaseResult[] }
   | { readonly version: null; readonly missing: string }
 );
 
 /** Runs all cases in order. It continues after a failure, since most cases are independent. */
 export async function runCases(
   cases: readonly ProgramTestCase[],
-  onResult: (result: CaseResult) => void,
-): Promise<readonly CaseResult[]> {
-  const results: CaseResult[] = [];
+  onResult: (result: ProgramCaseResult) => void,
+): Promise<readonly ProgramCaseResult[]> {
+  const results: ProgramCaseResult[] = [];
   for (const each of cases) {
     const startedMs = performance.now();
     const ms = (): number => Math.round(performance.now() - startedMs);
-    let result: CaseResult;
+    let result: ProgramCaseResult;
     try {
       const answer = await each.run();
       result = { name: each.name, is: 'ok', answer, ms: ms() };

@@ -8,14 +8,14 @@ import { MissingPrerequisiteError, type InstallOptions } from '../clients.ts';
 import { compactionProgram } from './compaction/program.ts';
 import { connectProgram } from './connect/program.ts';
 import { createClassDataSharingArchive, ensureKafkaJars } from './jvm.ts';
-import { runCases, type CaseResult, type ThirdPartyProgram, type ProgramResult } from './program.ts';
-import { javaPrograms } from './java/program.ts';
+import { runCases, type ProgramCaseResult, type ThirdPartyProgram, type ProgramResult } from './program.ts';
+import { javaClientsProgram } from './java/program.ts';
 import { serializersProgram } from './serializers/program.ts';
 import { kafkaCliToolsProgram } from './tools/program.ts';
 
 export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
   kafkaCliToolsProgram,
-  javaPrograms,
+  javaClientsProgram,
   connectProgram,
   compactionProgram,
   serializersProgram,
@@ -63,8 +63,8 @@ export async function runProgram(
     await createClassDataSharingArchive(await ensureKafkaJars(setting), cluster.bootstrap);
     const around = { cluster, bootstrap: cluster.bootstrap, directory };
     const all = prepared.cases(around).filter((each) => options.cases.test(each.name));
-    const cases: CaseResult[] = [];
-    const onResult = (result: CaseResult): void => {
+    const cases: ProgramCaseResult[] = [];
+    const onResult = (result: ProgramCaseResult): void => {
       cases.push(result);
       options.log(`${name}, ${lineOf(result)}`);
       options.keep({ name, version: prepared.version, cases });
@@ -80,7 +80,7 @@ export async function runProgram(
   }
 }
 
-function lineOf(result: CaseResult): string {
+function lineOf(result: ProgramCaseResult): string {
   const seconds = (result.ms / 1000).toFixed(1);
   return `${result.name}: ${result.is === 'ok' ? 'ok' : `FAILED: ${result.why}`} (${seconds} s)`;
 }

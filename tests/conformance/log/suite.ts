@@ -50,7 +50,7 @@ export const createCompactionSuite = (makeDisk = createSimulatedTestDisk): Confo
   suiteOf('compaction', 'compaction.jsonl.gz', checkCompaction, makeDisk);
 
 /** The suites in this file, on the simulated disk, for `npm run conformance`. */
-export const logSuites: readonly ConformanceSuite[] = [
+export const partitionLogSuites: readonly ConformanceSuite[] = [
   createSegmentsSuite(),
   createRecoverySuite(),
   createProducerSequencesSuite(),

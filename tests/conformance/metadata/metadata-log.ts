@@ -6,30 +6,30 @@ import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import { readTarGz } from '../log/tar.ts';
 
-export type DecodedRecord = { readonly frame: Buffer; readonly record: MetadataRecord };
-export type DecodedBatch = {
+export type DecodedMetadataRecord = { readonly frame: Buffer; readonly record: MetadataRecord };
+export type DecodedMetadataBatch = {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly epoch: number;
   readonly appendTimeMs: number;
-  readonly records: readonly DecodedRecord[];
+  readonly records: readonly DecodedMetadataRecord[];
 };
-export type DecodedSnapshot = {
+export type DecodedMetadataSnapshot = {
   readonly offset: number;
   readonly epoch: number;
-  readonly records: readonly DecodedRecord[];
+  readonly records: readonly DecodedMetadataRecord[];
 };
 export type DecodedMetadata = {
-  readonly batches: readonly DecodedBatch[];
-  readonly snapshots: readonly DecodedSnapshot[];
-  readonly bootstrap: readonly DecodedRecord[];
+  readonly batches: readonly DecodedMetadataBatch[];
+  readonly snapshots: readonly DecodedMetadataSnapshot[];
+  readonly bootstrap: readonly DecodedMetadataRecord[];
 };
 
 export function readMetadata(archive: string): DecodedMetadata {
   const entries = readTarGz(readFileSync(archive));
-  const batches: DecodedBatch[] = [];
-  const snapshots: DecodedSnapshot[] = [];
-  let bootstrap: readonly DecodedRecord[] = [];
+  const batches: DecodedMetadataBatch[] = [];
+  const snapshots: DecodedMetadataSnapshot[] = [];
+  let bootstrap: readonly DecodedMetadataRecord[] = [];
   for (const { name, bytes } of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     const snapshot = /__cluster_metadata-0\/(\d{20})-(\d{10})\.checkpoint$/.exec(name);
     if (/__cluster_metadata-0\/\d{20}\.log$/.test(name)) batches.push(...decodeBatches(bytes));
@@ -41,9 +41,9 @@ export function readMetadata(archive: string): DecodedMetadata {
   return { batches, snapshots, bootstrap };
 }
 
-function decodeBatches(bytes: Buffer): DecodedBatch[] {
+function decodeBatches(bytes: Buffer): DecodedMetadataBatch[] {
   return [...iterateBatches(bytes)].map((batch) => {
-    const records: DecodedRecord[] = [];
+    const records: DecodedMetadataRecord[] = [];
     if (!batch.isControl) {
       for (const { value } of readBatchRecords(batch)) {
         if (value !== null) records.push({ frame: value, record: decodeMetadataRecord(value) });

@@ -11,7 +11,7 @@ import { MetadataLoader } from '../../../main/broker/metadata/metadata-loader.ts
 import { imageToRecords, type MetadataImage } from '../../../main/broker/metadata/metadata-image.ts';
 import { encodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
 import type { CaseReporter, ConformanceSuite } from '../suite.ts';
-import { readMetadata, type DecodedMetadata, type DecodedSnapshot } from './metadata-log.ts';
+import { readMetadata, type DecodedMetadata, type DecodedMetadataSnapshot } from './metadata-log.ts';
 
 export const metadataSuite: ConformanceSuite = {
   name: 'metadata logs of a live cluster',
@@ -48,7 +48,7 @@ function check(name: string, metadata: DecodedMetadata, report: CaseReporter): v
   }
 }
 
-function hex(records: DecodedSnapshot['records']): string[] {
+function hex(records: DecodedMetadataSnapshot['records']): string[] {
   return records.map(({ frame }) => frame.toString('hex'));
 }
 
@@ -67,7 +67,12 @@ function canonicalImage(image: MetadataImage): string[] {
   return [...imageToRecords(image)].map(canonical).sort();
 }
 
-function checkSnapshot(name: string, image: MetadataImage, snapshot: DecodedSnapshot, report: CaseReporter): void {
+function checkSnapshot(
+  name: string,
+  image: MetadataImage,
+  snapshot: DecodedMetadataSnapshot,
+  report: CaseReporter,
+): void {
   const replayed = canonicalImage(image);
   const theirs = snapshot.records.map(({ record }) => canonical(record)).sort();
   const missing = theirs.find((record) => !replayed.includes(record));

@@ -46,7 +46,7 @@ export const kraftControlSuite = createRecordsSuite('kraft control records', 'kr
 export const leaderAppendSuite = createRecordsSuite('append as leader', 'append.jsonl.gz', checkAppend);
 export const invalidBatchesSuite = createRecordsSuite('refused records', 'invalid.jsonl.gz', checkInvalid);
 
-export const recordSuites: readonly ConformanceSuite[] = [
+export const recordBatchSuites: readonly ConformanceSuite[] = [
   recordBatchFormatSuite,
   legacyFormatsSuite,
   kraftControlSuite,

@@ -5,8 +5,8 @@ import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { TestCluster } from '../../support/cluster.ts';
 import { FakeConnectWorker } from '../../support/connect/recorded-worker.ts';
-import { ContractClient } from '../../support/contract-client.ts';
-import { createTopic, connectDurableProducer } from '../../support/kafkajs.ts';
+import { WebSocketApiClient } from '../../support/contract-client.ts';
+import { createTopic, connectRetryingProducer } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
 
@@ -33,7 +33,7 @@ function framed(schemaId: number, strings: string[]): Buffer {
   return Buffer.concat([Buffer.of(0, 0, 0, 0, schemaId), ...fields]);
 }
 
-export class JourneyCluster {
+export class WholeAppTestCluster {
   readonly cluster: TestCluster;
   /** A kafkajs client that logs in with SCRAM. */
   readonly kafka: Kafka;
@@ -48,10 +48,10 @@ export class JourneyCluster {
     this.admin = this.kafka.admin();
   }
 
-  static async start(): Promise<JourneyCluster> {
+  static async start(): Promise<WholeAppTestCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new JourneyCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
+    return new WholeAppTestCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
   }
 
   get url(): string {
@@ -75,7 +75,7 @@ export class JourneyCluster {
       key: customer.name,
       value: framed(ids[customer.country === undefined ? 0 : 1] ?? 0, Object.values(customer)),
     }));
-    const producer = await connectDurableProducer(this.kafka);
+    const producer = await connectRetryingProducer(this.kafka);
     await producer.send({ topic: 'customers', messages });
     await createTopic(this.kafka, 'accounts', 1);
     await this.cluster.untilInformed();
@@ -116,7 +116,7 @@ export class JourneyCluster {
       'consumer.override.group.id': 'audit',
       'errors.deadletterqueue.topic.name': 'accounts',
     });
-    const client = await ContractClient.connect(this.url);
+    const client = await WebSocketApiClient.connect(this.url);
     const settings = { url: this.connectWorker.url, login: 'none', user: '', readOnly: false } as const;
     for (const { id } of (await client.request('workspaces.list', {})).workspaces) {
       await client.request('workspaces.setConnect', { id, settings, secrets: {} });

@@ -65,4 +65,4 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const doctorFuzzTarget: FuzzTarget = { name: 'answers:doctor', run };
+export const connectionTestFuzzTarget: FuzzTarget = { name: 'answers:doctor', run };

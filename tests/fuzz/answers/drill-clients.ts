@@ -3,8 +3,8 @@
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
-import { CopierLoad } from '../../../main/rehearsal/clients/copier-load.ts';
-import { GroupLoad } from '../../../main/rehearsal/clients/group-load.ts';
+import { CopierWorkload } from '../../../main/rehearsal/clients/copier-load.ts';
+import { ConsumerGroupWorkload } from '../../../main/rehearsal/clients/group-load.ts';
 import { PacedProducer } from '../../../main/rehearsal/clients/paced-producer.ts';
 import { readFinalLogs } from '../../../main/rehearsal/clients/read-back.ts';
 import { readTopic } from '../../../main/rehearsal/clients/read-topic.ts';
@@ -101,9 +101,17 @@ async function run(random: Random): Promise<number> {
 
   const producer = new PacedProducer({ ...common, plan: producerPlan, topic: 'orders', history: [] });
   const groups = [groupPlan, { ...groupPlan, name: 'newer', protocol: 'consumer' } as const].map(
-    (plan) => new GroupLoad({ ...common, plan, groupId: plan.name, topic: 'orders', history: [], deadLetters: null }),
+    (plan) =>
+      new ConsumerGroupWorkload({
+        ...common,
+        plan,
+        groupId: plan.name,
+        topic: 'orders',
+        history: [],
+        deadLetters: null,
+      }),
   );
-  const copier = new CopierLoad({ ...common, plan: copierPlan, identity: 'ledger', from: 'orders', to: 'copies' });
+  const copier = new CopierWorkload({ ...common, plan: copierPlan, identity: 'ledger', from: 'orders', to: 'copies' });
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'reader', requestTimeoutMs: 1000 });
 
   await watch.over(async () => {

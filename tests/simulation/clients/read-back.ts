@@ -12,7 +12,7 @@ export type IsolationLevelName = 'read_committed' | 'read_uncommitted';
 const retryMs = 50;
 
 /** Reads every partition from its start to its high watermark. */
-export async function readTopic(
+export async function readFinalTopicLogs(
   client: SimulatedClient,
   topic: string,
   isolation: IsolationLevelName,

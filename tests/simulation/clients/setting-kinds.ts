@@ -15,7 +15,7 @@ import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 
 /** Sends a request and resolves to its response, or null if there was none. */
-export type SendRequest = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
+export type RequestSender = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
 
 export type ClusterSettingKind = {
   readonly name: string;
@@ -23,9 +23,9 @@ export type ClusterSettingKind = {
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
-  set(send: SendRequest, key: string, value: string | null): Promise<number | null>;
+  set(send: RequestSender, key: string, value: string | null): Promise<number | null>;
   /** Returns the value, null if it is not set, or undefined if the request failed. */
-  get(send: SendRequest, key: string): Promise<string | null | undefined>;
+  get(send: RequestSender, key: string): Promise<string | null | undefined>;
 };
 
 const quota: ClusterSettingKind = {

@@ -3,7 +3,7 @@
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import type { SimulatedClient } from './simulated-client.ts';
-import { clusterSettingKinds, type SendRequest, type ClusterSettingKind } from './setting-kinds.ts';
+import { clusterSettingKinds, type RequestSender, type ClusterSettingKind } from './setting-kinds.ts';
 
 /**
  * A setting and its possible values. After an unconfirmed change, both the old and the new value are possible, and the
@@ -88,7 +88,7 @@ export class SettingsAdmin {
     }
   }
 
-  #senderFor(broker: number): SendRequest {
+  #senderFor(broker: number): RequestSender {
     return (api, request) => this.#client.request(broker, api, request);
   }
 }

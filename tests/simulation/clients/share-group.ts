@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import type { HistoryEvent } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { ShareDeliveryTracker } from '../share-ledger.ts';
-import { ShareMember } from './share-member.ts';
+import { SimulatedShareGroupMember } from './share-member.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 const group = 'workers';
@@ -81,7 +81,7 @@ export class ShareGroupWorkload {
     const note = (text: string): void => this.#note(client.name, text);
     const options = { group, topic: this.#topic, pauseMs: 30 + client.random.below(100), note };
     this.#clients.push(client);
-    this.#loops.push(new ShareMember(client, options, this.ledger).run());
+    this.#loops.push(new SimulatedShareGroupMember(client, options, this.ledger).run());
   }
 
   async #churnMembers(): Promise<void> {

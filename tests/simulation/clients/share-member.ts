@@ -36,7 +36,7 @@ const retryMs = 60;
 const initialEpoch = 0;
 const finalEpoch = -1;
 
-export class ShareMember {
+export class SimulatedShareGroupMember {
   readonly #client: SimulatedClient;
   readonly #options: ShareMemberOptions;
   readonly #ledger: ShareDeliveryTracker;

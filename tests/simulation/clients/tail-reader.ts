@@ -10,7 +10,7 @@ export type TailReaderOptions = {
   readonly pauseMs: number;
 };
 
-export class TailReader {
+export class TopicTailReader {
   readonly #client: SimulatedClient;
   readonly #options: TailReaderOptions;
   readonly #fetcher: TopicFetcher;

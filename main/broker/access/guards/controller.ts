@@ -26,7 +26,7 @@ import { updateFeaturesApi } from '../../../wire/protocol/messages/update-featur
 import { updateRaftVoterApi } from '../../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../../wire/protocol/messages/vote.ts';
 import { AclOperation } from '../acl.ts';
-import { createClusterPermissionGuard, defineGuard, authorizationErrors, type GuardEntry } from './guard.ts';
+import { createClusterPermissionGuard, defineGuard, authorizationErrors, type ApiGuardEntry } from './guard.ts';
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
@@ -34,7 +34,7 @@ type Code = { readonly errorCode: number };
 const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
 
 /** Guards for the APIs that only brokers and controllers send. */
-const nodeGuards: readonly GuardEntry[] = [
+const nodeGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(fetchApi, CLUSTER_ACTION, codeOnly),
   createClusterPermissionGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),
   createClusterPermissionGuard(voteApi, CLUSTER_ACTION, codeOnly),
@@ -50,7 +50,7 @@ const nodeGuards: readonly GuardEntry[] = [
   createClusterPermissionGuard(updateRaftVoterApi, CLUSTER_ACTION, codeOnly),
 ];
 
-export const controllerGuards: readonly GuardEntry[] = [
+export const controllerGuards: readonly ApiGuardEntry[] = [
   ...nodeGuards,
   defineGuard(electLeadersApi, (access, context, request, serve) => {
     if (access.cluster(context, ALTER)) return serve(request);

@@ -23,7 +23,7 @@ import {
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
-  type GuardEntry,
+  type ApiGuardEntry,
   type AuthorizationError,
 } from './guard.ts';
 
@@ -82,7 +82,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
   return appendToResponse(serve({ ...request, coordinatorKeys: allowed }), 'coordinators', failed);
 });
 
-const classicGuards: readonly GuardEntry[] = [
+const classicGuards: readonly ApiGuardEntry[] = [
   defineGuard(joinGroupApi, (access, context, request, serve) => {
     if (mayReadGroup(access, context, request.groupId)) return serve(request);
     // In a JoinGroup error response, the protocol name is null from version 7 on, and empty in earlier versions.
@@ -140,16 +140,17 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
   );
 }
 
-export const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
+export const hiddenGroupTopicsMessage =
+  'The group has described topic(s) that the client is not authorized to describe.';
 
-const consumerGuards: readonly GuardEntry[] = [
+const consumerGuards: readonly ApiGuardEntry[] = [
   defineGuard(consumerGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode };
     const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(consumerGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, describedTopicHidden);
+    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, hiddenGroupTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
@@ -157,7 +158,7 @@ const consumerGuards: readonly GuardEntry[] = [
   }),
 ];
 
-export const groupGuards: readonly GuardEntry[] = [findCoordinatorGuard, ...classicGuards, ...consumerGuards];
+export const groupGuards: readonly ApiGuardEntry[] = [findCoordinatorGuard, ...classicGuards, ...consumerGuards];
 
 type DescribedGroup = {
   readonly groupId?: string | undefined;

@@ -21,12 +21,12 @@ export type AuthorizationGuard<Request, Response> = (
   serve: (request: Request) => HandlerResult<Response>,
 ) => HandlerResult<Response>;
 
-export type GuardEntry = { readonly api: Api; readonly guard: AuthorizationGuard<unknown, unknown> };
+export type ApiGuardEntry = { readonly api: Api; readonly guard: AuthorizationGuard<unknown, unknown> };
 
 export function defineGuard<Request, Response>(
   api: Api<Request, Response>,
   check: AuthorizationGuard<Request, Response>,
-): GuardEntry {
+): ApiGuardEntry {
   // The cast erases the request and response types so that one table can hold all guards. It is safe because a guard
   // only receives requests of the API that it is registered for.
   return { api: api as Api, guard: check as unknown as AuthorizationGuard<unknown, unknown> };
@@ -52,7 +52,7 @@ export function createClusterPermissionGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
   refused: (request: Request, refusal: AuthorizationError) => Writable<Response>,
-): GuardEntry {
+): ApiGuardEntry {
   return defineGuard(api, (access, context, request, serve) =>
     access.cluster(context, operation) ? serve(request) : refused(request, authorizationErrors.cluster),
   );

@@ -24,7 +24,7 @@ import {
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
-  type GuardEntry,
+  type ApiGuardEntry,
   type AuthorizationError,
 } from './guard.ts';
 
@@ -150,7 +150,7 @@ function configAuthorizationError(
 }
 
 /** Guards that apply to both the client listener and the controller listener. */
-export const sharedDescribeGuards: readonly GuardEntry[] = [
+export const sharedDescribeGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeClusterApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) =>
       request.includeClusterAuthorizedOperations
@@ -176,7 +176,7 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
   createClusterPermissionGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
 ];
 
-export const metadataGuards: readonly GuardEntry[] = [
+export const metadataGuards: readonly ApiGuardEntry[] = [
   metadataGuard,
   defineGuard(describeTopicPartitionsApi, (access, context, request, serve) => {
     const wantsAllTopics = request.topics.length === 0;

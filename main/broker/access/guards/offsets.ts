@@ -19,7 +19,7 @@ import {
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
-  type GuardEntry,
+  type ApiGuardEntry,
 } from './guard.ts';
 
 const topicIdsFrom = 10;
@@ -47,7 +47,7 @@ function mayUse(
   return topic === null || access.topic(context, operation, topic);
 }
 
-export const offsetGuards: readonly GuardEntry[] = [
+export const offsetGuards: readonly ApiGuardEntry[] = [
   defineGuard(offsetCommitApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) {
       const code = authorizationErrors.group.errorCode;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CloseConnection } from '../../../wire/net/router.ts';
+import { CloseConnectionSignal } from '../../../wire/net/router.ts';
 import { offsetForLeaderEpochApi } from '../../../wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -50,7 +50,7 @@ describe('Produce guard', () => {
       written = request.topicData.map(({ name }) => name);
       return { responses: [] };
     });
-    await expect(pending).rejects.toBeInstanceOf(CloseConnection);
+    await expect(pending).rejects.toBeInstanceOf(CloseConnectionSignal);
     expect(written).toEqual(['mine']);
   });
 
@@ -65,7 +65,7 @@ describe('Produce guard', () => {
     const encoded = produceApi.request.encodeToBuffer(7, request);
     const failing = async () => {
       await Promise.resolve();
-      throw new CloseConnection('it can not be written');
+      throw new CloseConnectionSignal('it can not be written');
     };
     const context = { ...aliceRequester, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);

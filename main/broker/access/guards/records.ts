@@ -1,7 +1,7 @@
 // Guards for the record and partition APIs (Produce, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
 // DescribeProducers and the log directory APIs), plus the per-partition check for Fetch. They follow Kafka's KafkaApis.
 
-import { CloseConnection } from '../../../wire/net/router.ts';
+import { CloseConnectionSignal } from '../../../wire/net/router.ts';
 import { alterReplicaLogDirsApi } from '../../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { deleteRecordsApi } from '../../../wire/protocol/messages/delete-records.ts';
 import { describeLogDirsApi } from '../../../wire/protocol/messages/describe-log-dirs.ts';
@@ -22,14 +22,14 @@ import {
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
-  type GuardEntry,
+  type ApiGuardEntry,
 } from './guard.ts';
 
 const topicIdsFrom = 13;
 const magicOfTransactions = 2;
 const { errorCode } = authorizationErrors.topic;
 
-export const recordGuards: readonly GuardEntry[] = [
+export const recordGuards: readonly ApiGuardEntry[] = [
   defineGuard(produceApi, (access, context, request, serve) => {
     const { transactionalId, topicData } = request;
     const mayBeTransactional =
@@ -161,7 +161,8 @@ function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTop
  * instead, which is the only way to signal an error.
  */
 function respondOrClose({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
-  if (acks === 0) throw new CloseConnection('a produce request with acks=0 was not allowed; the connection is closed');
+  if (acks === 0)
+    throw new CloseConnectionSignal('a produce request with acks=0 was not allowed; the connection is closed');
   return { responses };
 }
 

@@ -19,7 +19,7 @@ import { writeShareGroupStateApi } from '../../../wire/protocol/messages/write-s
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { AclOperation } from '../acl.ts';
-import { authorizeGroupDescribe, describedTopicHidden, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import { authorizeGroupDescribe, hiddenGroupTopicsMessage, mayDescribeTopics, mayReadGroup } from './groups.ts';
 import {
   appendToResponse,
   mapResponse,
@@ -27,7 +27,7 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardEntry,
+  type ApiGuardEntry,
   type AuthorizationError,
 } from './guard.ts';
 
@@ -57,14 +57,14 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 /** Like Kafka, reject an unauthorized request from a share group member with an error code and no error message. */
 const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
 
-const memberGuards: readonly GuardEntry[] = [
+const memberGuards: readonly ApiGuardEntry[] = [
   defineGuard(shareGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return withoutMessage;
     const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(shareGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, describedTopicHidden);
+    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, hiddenGroupTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
@@ -78,7 +78,7 @@ const memberGuards: readonly GuardEntry[] = [
   ),
 ];
 
-const offsetGuards: readonly GuardEntry[] = [
+const offsetGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.groups, ({ groupId }) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
@@ -138,7 +138,7 @@ const offsetGuards: readonly GuardEntry[] = [
   }),
 ];
 
-const stateGuards: readonly GuardEntry[] = [
+const stateGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
   createClusterPermissionGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
   createClusterPermissionGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
@@ -146,4 +146,4 @@ const stateGuards: readonly GuardEntry[] = [
   createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
 ];
 
-export const shareGuards: readonly GuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];
+export const shareGuards: readonly ApiGuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];

@@ -11,14 +11,14 @@ import {
 } from '../../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
-import { mapResponse, defineGuard, authorizationErrors, type GuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, authorizationErrors, type ApiGuardEntry } from './guard.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
 
 const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
 
-export const streamsGuards: readonly GuardEntry[] = [
+export const streamsGuards: readonly ApiGuardEntry[] = [
   defineGuard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode: authorizationErrors.group.errorCode };
     const topics = request.topology === null ? [] : requestedTopics(request.topology);

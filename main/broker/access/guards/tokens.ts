@@ -7,10 +7,10 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../wire/protocol/messages/create-delegation-token.ts';
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
 import { AclOperation } from '../acl.ts';
-import { mapResponse, defineGuard, type GuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, type ApiGuardEntry } from './guard.ts';
 
 /** Guards for the controller listener, to which brokers forward CreateDelegationToken. */
-export const tokenCreationGuards: readonly GuardEntry[] = [
+export const tokenCreationGuards: readonly ApiGuardEntry[] = [
   defineGuard(createDelegationTokenApi, (access, context, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
@@ -35,7 +35,7 @@ export const tokenCreationGuards: readonly GuardEntry[] = [
   }),
 ];
 
-export const tokenGuards: readonly GuardEntry[] = [
+export const tokenGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeDelegationTokenApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) => ({
       ...response,

@@ -16,7 +16,7 @@ import {
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
-  type GuardEntry,
+  type ApiGuardEntry,
 } from './guard.ts';
 import { authorizeConfigs } from './metadata.ts';
 
@@ -34,7 +34,7 @@ function namedOnce(names: readonly (string | null)[]): (name: string | null) => 
   return (name) => !twice.has(name);
 }
 
-export const topicGuards: readonly GuardEntry[] = [
+export const topicGuards: readonly ApiGuardEntry[] = [
   defineGuard(createTopicsApi, (access, context, request, serve) => {
     const mayCreateAll = access.cluster(context, AclOperation.CREATE);
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));

@@ -4,8 +4,8 @@ import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-gro
 import type { SyncGroupResponse } from '../../../wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 
-export type JoinReply = (response: Writable<JoinGroupResponse>) => void;
-export type SyncReply = (response: Writable<SyncGroupResponse>) => void;
+export type JoinGroupResponseCallback = (response: Writable<JoinGroupResponse>) => void;
+export type SyncGroupResponseCallback = (response: Writable<SyncGroupResponse>) => void;
 
 /** An assignment strategy that the member supports, with its subscription encoded for that strategy. */
 export type MemberProtocol = { readonly name: string; readonly metadata: Buffer };
@@ -41,8 +41,8 @@ export class ClassicGroupMember {
    * The callback of the member's pending JoinGroup, or null. Only ClassicGroup may set this field, because ClassicGroup
    * counts the members that are waiting for a JoinGroup response.
    */
-  joinReply: JoinReply | null = null;
-  syncReply: SyncReply | null = null;
+  joinReply: JoinGroupResponseCallback | null = null;
+  syncReply: SyncGroupResponseCallback | null = null;
 
   constructor(info: ClassicMemberInfo) {
     this.memberId = info.memberId;

@@ -16,10 +16,10 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
   ClassicGroupMember,
-  type JoinReply,
+  type JoinGroupResponseCallback,
   type MemberProtocol,
   noAssignment,
-  type SyncReply,
+  type SyncGroupResponseCallback,
 } from './classic-group-member.ts';
 
 export type ClassicGroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
@@ -138,7 +138,7 @@ export class ClassicGroup {
     this.stateTimestampMs = nowMs;
   }
 
-  add(member: ClassicGroupMember, reply: JoinReply | null = null): void {
+  add(member: ClassicGroupMember, reply: JoinGroupResponseCallback | null = null): void {
     if (member.groupInstanceId !== null) this.#staticMembers.set(member.groupInstanceId, member.memberId);
     if (this.members.size === 0) this.protocolType = member.protocolType;
     this.leaderId ??= member.memberId;
@@ -169,7 +169,7 @@ export class ClassicGroup {
   update(
     member: ClassicGroupMember,
     info: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
-    reply: JoinReply | null,
+    reply: JoinGroupResponseCallback | null,
   ): void {
     // A new JoinGroup replaces any earlier one from this member that is still waiting. Fail the earlier request, which
     // Kafka would leave without a response.
@@ -219,7 +219,7 @@ export class ClassicGroup {
    * Holds a SyncGroup response until the assignment is ready. An earlier SyncGroup from the same member fails with
    * REBALANCE_IN_PROGRESS, since its connection has probably been lost.
    */
-  awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
+  awaitSync(member: ClassicGroupMember, reply: SyncGroupResponseCallback): void {
     this.respondToSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     member.syncReply = reply;
   }
@@ -325,7 +325,7 @@ export class ClassicGroup {
     if (!this.members.has(memberId)) throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
   }
 
-  #setJoinReply(member: ClassicGroupMember, reply: JoinReply | null): void {
+  #setJoinReply(member: ClassicGroupMember, reply: JoinGroupResponseCallback | null): void {
     if (member.joinReply !== null) this.#awaitingJoinCount--;
     if (reply !== null) this.#awaitingJoinCount++;
     member.joinReply = reply;

@@ -11,14 +11,14 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { randomUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { consumerProtocolType } from './classic-group.ts';
-import { type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
+import { type JoinGroupResponseCallback, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedUniqueNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeatHandler } from './consumer-heartbeat.ts';
 import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { type GroupMigration, readSubscription, readEmbeddedProtocolVersion } from './group-migration.ts';
+import { type GroupMigration, parseClassicSubscription, readEmbeddedProtocolVersion } from './group-migration.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import type { ReportedOwnedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
@@ -47,7 +47,7 @@ export class ClassicMemberAdapter {
     group: ConsumerGroup,
     client: ClientIdentity,
     request: JoinGroupRequest,
-    reply: JoinReply,
+    reply: JoinGroupResponseCallback,
   ): GroupCoordinatorResult<null> {
     const { membership, heartbeat, regexes } = this.#parts;
     const { groupConsumerMigrationPolicy: policy } = this.#context.config;
@@ -65,7 +65,7 @@ export class ClassicMemberAdapter {
       reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
       return noOpResult;
     }
-    const subscription = readSubscription(protocols[0]?.metadata ?? Buffer.alloc(0));
+    const subscription = parseClassicSubscription(protocols[0]?.metadata ?? Buffer.alloc(0));
     if (subscription === null) throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     const records: GroupCoordinatorRecord[] = [];
     const holder = group.staticMember(instanceId);
@@ -124,7 +124,7 @@ export class ClassicMemberAdapter {
     hasChanged: boolean,
     reported: ReportedOwnedPartitions,
     protocols: readonly MemberProtocol[],
-    reply: JoinReply,
+    reply: JoinGroupResponseCallback,
   ): GroupCoordinatorResult<null> {
     const { migration, heartbeat } = this.#parts;
     const { group, after, records } = progress;

@@ -8,7 +8,12 @@ import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
 import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ConsumerGroup } from './consumer-group.ts';
-import { ClassicGroupMember, type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
+import {
+  ClassicGroupMember,
+  type JoinGroupResponseCallback,
+  copyProtocols,
+  type MemberProtocol,
+} from './classic-group-member.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { emptyGroupRecord, type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
@@ -31,7 +36,7 @@ type Join = {
    * is reused.
    */
   readonly protocols: readonly MemberProtocol[];
-  readonly reply: JoinReply;
+  readonly reply: JoinGroupResponseCallback;
 };
 
 export class ClassicJoinHandler {
@@ -45,7 +50,11 @@ export class ClassicJoinHandler {
     this.#inConsumer = inConsumer;
   }
 
-  join(client: ClientIdentity, request: JoinGroupRequest, reply: JoinReply): GroupCoordinatorResult<null> {
+  join(
+    client: ClientIdentity,
+    request: JoinGroupRequest,
+    reply: JoinGroupResponseCallback,
+  ): GroupCoordinatorResult<null> {
     const { groups, clock, nextOffset, changed } = this.#context;
     const { groupId, memberId } = request;
     const known = groups.get(groupId);

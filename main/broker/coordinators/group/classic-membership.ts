@@ -9,7 +9,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError, toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
-import { noAssignment, type SyncReply } from './classic-group-member.ts';
+import { noAssignment, type SyncGroupResponseCallback } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
 import type { ClassicRebalancer } from './group-rebalance.ts';
@@ -29,7 +29,7 @@ export class ClassicMembership {
 
   // ── SyncGroup ──
 
-  sync(request: SyncGroupRequest, reply: SyncReply): GroupCoordinatorResult<null> {
+  sync(request: SyncGroupRequest, reply: SyncGroupResponseCallback): GroupCoordinatorResult<null> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
     if (consumerGroup !== null) {
       const { response, onSettled, ...decision } = this.#inConsumer.sync(consumerGroup, request);

@@ -9,7 +9,7 @@ import type {
 /** Partition indexes keyed by topic id. */
 export type PartitionsByTopicId = ReadonlyMap<string, ReadonlySet<number>>;
 /** Maps topic id and partition index to the member epoch at which the partition was assigned. */
-export type OwnedPartitions = ReadonlyMap<string, ReadonlyMap<number, number>>;
+export type PartitionAssignmentEpochs = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
 /**
  * The reconciliation state of a member:
@@ -39,8 +39,8 @@ export type ConsumerGroupMember = {
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
   readonly state: ConsumerMemberState;
-  readonly assigned: OwnedPartitions;
-  readonly pendingRevocation: OwnedPartitions;
+  readonly assigned: PartitionAssignmentEpochs;
+  readonly pendingRevocation: PartitionAssignmentEpochs;
 };
 
 /**
@@ -51,7 +51,7 @@ export type ConsumerGroupMember = {
 export const leaveGroupMemberEpoch = -1;
 export const leaveGroupStaticMemberEpoch = -2;
 
-export const noPartitions: OwnedPartitions = new Map();
+export const noPartitions: PartitionAssignmentEpochs = new Map();
 export const emptyTargetAssignment: PartitionsByTopicId = new Map();
 
 const stateCodes: Readonly<Record<ConsumerMemberState, number>> = {
@@ -132,7 +132,7 @@ function sameClassic(a: ClassicMemberMetadata | null, b: ClassicMemberMetadata |
   );
 }
 
-export function areOwnedPartitionsEqual(a: OwnedPartitions, b: OwnedPartitions): boolean {
+export function areOwnedPartitionsEqual(a: PartitionAssignmentEpochs, b: PartitionAssignmentEpochs): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
@@ -206,7 +206,7 @@ export function applyCurrentAssignmentRecord(
  * Converts stored partitions to a map of assignment epochs. Records from older Kafka versions have no per-partition
  * epochs, so the member epoch is used instead.
  */
-function ownedFrom(stored: StoredPartitions, memberEpoch: number): OwnedPartitions {
+function ownedFrom(stored: StoredPartitions, memberEpoch: number): PartitionAssignmentEpochs {
   return new Map(
     stored.map(({ topicId, partitions, assignmentEpochs }) => [
       topicId,

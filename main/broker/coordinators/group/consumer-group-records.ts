@@ -3,7 +3,7 @@
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import {
   type ConsumerGroupMember,
-  type OwnedPartitions,
+  type PartitionAssignmentEpochs,
   consumerMemberStateCode,
   type PartitionsByTopicId,
 } from './consumer-group-member.ts';
@@ -89,7 +89,7 @@ export function currentAssignmentRecord(groupId: string, member: ConsumerGroupMe
   };
 }
 
-function stored(owned: OwnedPartitions) {
+function stored(owned: PartitionAssignmentEpochs) {
   return [...owned].map(([topicId, epochs]) => {
     const partitions = [...epochs.keys()].sort(ascending);
     return { topicId, partitions, assignmentEpochs: partitions.map((partition) => epochs.get(partition) ?? 0) };

@@ -19,7 +19,7 @@ import {
   emptyTargetAssignment,
   isReconciledToEpoch,
   isSameMemberMetadata,
-  type OwnedPartitions,
+  type PartitionAssignmentEpochs,
   areNamesEqual,
   areOwnedPartitionsEqual,
   sortedUniqueNames,
@@ -39,7 +39,7 @@ import { type GroupCoordinatorResult, groupTombstone } from './group-records.ts'
 import {
   metadataRefreshIntervalMs,
   membersAfterChanges,
-  type TopicMetadataHashes,
+  type TopicMetadataHasher,
   computeGroupSubscription,
   resolveTopicIds,
   memberSubscribedTopics,
@@ -57,7 +57,7 @@ export class ConsumerHeartbeatHandler {
   readonly #membership: ConsumerMembership;
   readonly #migration: GroupMigration;
   readonly #regexes: RegexSubscriptions;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
 
   constructor(
     context: GroupContext,
@@ -65,7 +65,7 @@ export class ConsumerHeartbeatHandler {
       readonly membership: ConsumerMembership;
       readonly migration: GroupMigration;
       readonly regexes: RegexSubscriptions;
-      readonly hashes: TopicMetadataHashes;
+      readonly hashes: TopicMetadataHasher;
     },
   ) {
     this.#context = context;
@@ -282,7 +282,7 @@ function updated(
   };
 }
 
-function toResponseAssignment(assigned: OwnedPartitions): { topicId: string; partitions: number[] }[] {
+function toResponseAssignment(assigned: PartitionAssignmentEpochs): { topicId: string; partitions: number[] }[] {
   return [...assigned].map(([topicId, partitions]) => ({
     topicId,
     partitions: [...partitions.keys()].sort((a, b) => a - b),

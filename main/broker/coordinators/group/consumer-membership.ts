@@ -26,7 +26,7 @@ import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
   type MemberChange,
   membersAfterChanges,
-  type TopicMetadataHashes,
+  type TopicMetadataHasher,
   computeGroupSubscription,
 } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
@@ -43,10 +43,10 @@ export type MemberLookupRequest = {
 
 export class ConsumerMembership {
   readonly #context: GroupContext;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
   readonly #migration: GroupMigration;
 
-  constructor(context: GroupContext, hashes: TopicMetadataHashes, migration: GroupMigration) {
+  constructor(context: GroupContext, hashes: TopicMetadataHasher, migration: GroupMigration) {
     this.#context = context;
     this.#hashes = hashes;
     this.#migration = migration;

@@ -8,7 +8,7 @@ import type { AssignorMember, AssignmentSpec } from './assignors/assignor.ts';
 import { assignRange } from './assignors/range.ts';
 import { assignUniform } from './assignors/uniform.ts';
 import type { PartitionsByTopicId } from './consumer-group-member.ts';
-import { TopicMetadataHashes } from './group-subscription.ts';
+import { TopicMetadataHasher } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex } from '../../../wire/protocol/topic-regex.ts';
 import { xxh3 } from './xxh3.ts';
 
@@ -140,7 +140,7 @@ describe('topic metadata hash', () => {
       ['codecs', 'fZOYrdsgQeS0sd3Y312nGQ', 1],
       ['txn', '7QwNJq3lQ2O3C-58vcco2g', 2],
     ]);
-    expect(new TopicMetadataHashes().of(new Set(['txn', 'codecs', 'absent']), image)).toBe(-460071151672616962n);
+    expect(new TopicMetadataHasher().of(new Set(['txn', 'codecs', 'absent']), image)).toBe(-460071151672616962n);
   });
 });
 

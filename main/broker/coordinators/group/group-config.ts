@@ -27,7 +27,7 @@ export type GroupCoordinatorConfig = {
   readonly groupConsumerRegexRefreshIntervalMs: number;
   readonly groupConsumerMaxSize: number;
   readonly groupConsumerAssignors: readonly string[];
-  readonly groupConsumerMigrationPolicy: MigrationPolicy;
+  readonly groupConsumerMigrationPolicy: GroupProtocolMigrationPolicy;
   readonly share: ShareGroupConfig;
   readonly streams: StreamsGroupConfig;
   /** The maximum size of a batch written to the offsets topic. */
@@ -38,7 +38,7 @@ export type GroupCoordinatorConfig = {
  * The directions in which a group may switch protocols online: `upgrades` from classic to consumer, and `downgrades`
  * from consumer to classic.
  */
-export type MigrationPolicy = { readonly upgrades: boolean; readonly downgrades: boolean };
+export type GroupProtocolMigrationPolicy = { readonly upgrades: boolean; readonly downgrades: boolean };
 
 const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
@@ -71,7 +71,7 @@ export function readGroupCoordinatorConfig(settings: BrokerSettings, image?: Met
   };
 }
 
-function migrationPolicy(name: string): MigrationPolicy {
+function migrationPolicy(name: string): GroupProtocolMigrationPolicy {
   const policy = name.trim().toLowerCase();
   return {
     upgrades: policy === 'upgrade' || policy === 'bidirectional',

@@ -35,19 +35,19 @@ import { responseFromCompletionCallback, responseFromReplyCallback, type MaybePr
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
-import type { JoinReply, SyncReply } from './classic-group-member.ts';
+import type { JoinGroupResponseCallback, SyncGroupResponseCallback } from './classic-group-member.ts';
 import type { DescribedConsumerGroup } from './consumer-group-description.ts';
 import { countGroups, type GroupCounts } from './group-counts.ts';
 import { validateConsumerHeartbeat } from './heartbeat-validation.ts';
 import type { GroupCoordinatorConfig } from './group-config.ts';
 import type { ClientIdentity } from './group-context.ts';
 import { type DescribedGroup, GroupStateMachine, type ListedGroup } from './group-machine.ts';
-import { ShareGroups, type ShareGroupsOptions } from './share/share-groups.ts';
-import { StreamsGroups } from './streams/streams-groups.ts';
+import { ShareGroupService, type ShareGroupsOptions } from './share/share-groups.ts';
+import { StreamsGroupService } from './streams/streams-groups.ts';
 import type { OffsetCommitTopics, OffsetFetchTopicResult, GroupOffsetFetchQuery } from './group-offsets.ts';
 import { type GroupCoordinatorResult, leadershipCheckRecord } from './group-records.ts';
-import { type GroupReportChanges, GroupReports } from './group-reports.ts';
-import type { OffsetReadVisibility } from './offset-store.ts';
+import { type GroupReportChanges, GroupReportTracker } from './group-reports.ts';
+import type { OffsetStoreLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
@@ -77,16 +77,16 @@ export type GroupCoordinatorOptions = {
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
-export type FetchedOffsets = { readonly errorCode: number; readonly topics: readonly OffsetFetchTopicResult[] };
+export type GroupOffsetFetchResult = { readonly errorCode: number; readonly topics: readonly OffsetFetchTopicResult[] };
 
 export class GroupCoordinator {
   readonly #options: GroupCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   /** One config object shared by all partitions, so that a dynamic config change reaches all of them. */
   readonly #config: GroupCoordinatorConfig;
-  readonly #reports = new GroupReports();
-  readonly #shares: ShareGroups;
-  readonly #streams: StreamsGroups;
+  readonly #reports = new GroupReportTracker();
+  readonly #shares: ShareGroupService;
+  readonly #streams: StreamsGroupService;
   #isActive = true;
 
   constructor(options: GroupCoordinatorOptions) {
@@ -109,8 +109,8 @@ export class GroupCoordinator {
       ...(onLoadFailed === undefined ? {} : { onLoadFailed }),
     });
     const partitionFor = (groupId: string): number => this.partitionFor(groupId);
-    this.#shares = new ShareGroups({ ...options.shares, runtime: this.#runtime, image, partitionFor });
-    this.#streams = new StreamsGroups({ runtime: this.#runtime, partitionFor });
+    this.#shares = new ShareGroupService({ ...options.shares, runtime: this.#runtime, image, partitionFor });
+    this.#streams = new StreamsGroupService({ runtime: this.#runtime, partitionFor });
   }
 
   // ── partition ownership ──
@@ -197,12 +197,12 @@ export class GroupCoordinator {
   }
 
   /** The share group APIs, or null after shutdown. */
-  get shares(): ShareGroups | null {
+  get shares(): ShareGroupService | null {
     return this.#isActive ? this.#shares : null;
   }
 
   /** The streams group APIs, or null after shutdown. */
-  get streams(): StreamsGroups | null {
+  get streams(): StreamsGroupService | null {
     return this.#isActive ? this.#streams : null;
   }
 
@@ -216,7 +216,7 @@ export class GroupCoordinator {
     if (sessionTimeoutMs < groupMinSessionTimeoutMs || sessionTimeoutMs > groupMaxSessionTimeoutMs) {
       return { memberId, errorCode: ErrorCode.INVALID_SESSION_TIMEOUT };
     }
-    return responseFromReplyCallback((reply: JoinReply) =>
+    return responseFromReplyCallback((reply: JoinGroupResponseCallback) =>
       this.#runtime.write(
         this.partitionFor(groupId),
         (machine) => machine.classicJoin.join(client, request, reply),
@@ -230,7 +230,7 @@ export class GroupCoordinator {
   syncGroup(request: SyncGroupRequest): MaybePromise<Writable<SyncGroupResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
-    return responseFromReplyCallback((reply: SyncReply) =>
+    return responseFromReplyCallback((reply: SyncGroupResponseCallback) =>
       this.#runtime.write(
         this.partitionFor(request.groupId),
         (machine) => machine.membership.sync(request, reply),
@@ -310,18 +310,18 @@ export class GroupCoordinator {
     );
   }
 
-  fetchOffsets(query: GroupOffsetFetchQuery, requireStable: boolean): MaybePromise<FetchedOffsets> {
+  fetchOffsets(query: GroupOffsetFetchQuery, requireStable: boolean): MaybePromise<GroupOffsetFetchResult> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, topics: [] };
     const partition = this.partitionFor(query.groupId);
-    const failed = (code: number): FetchedOffsets => ({ errorCode: fetchErrorCode(code), topics: [] });
+    const failed = (code: number): GroupOffsetFetchResult => ({ errorCode: fetchErrorCode(code), topics: [] });
     const isCertain = this.#options.isLeadershipCertain?.() ?? true;
-    const fetch = (machine: GroupStateMachine, layer: OffsetReadVisibility): FetchedOffsets => ({
+    const fetch = (machine: GroupStateMachine, layer: OffsetStoreLayer): GroupOffsetFetchResult => ({
       errorCode: ErrorCode.NONE,
       topics: machine.offsets.fetch(query, layer, requireStable),
     });
     if (!requireStable && isCertain) {
-      const readCommitted = (machine: GroupStateMachine): FetchedOffsets => fetch(machine, 'committed');
-      return responseFromCompletionCallback<FetchedOffsets>(
+      const readCommitted = (machine: GroupStateMachine): GroupOffsetFetchResult => fetch(machine, 'committed');
+      return responseFromCompletionCallback<GroupOffsetFetchResult>(
         (settle) => this.#runtime.read(partition, readCommitted, settle),
         failed,
       );
@@ -330,12 +330,12 @@ export class GroupCoordinator {
     //
     // If this broker may have lost leadership, also append a no-op record, which only a current leader can replicate.
     // This keeps a deposed coordinator from returning stale offsets.
-    const operation = (machine: GroupStateMachine): GroupCoordinatorResult<FetchedOffsets> => ({
+    const operation = (machine: GroupStateMachine): GroupCoordinatorResult<GroupOffsetFetchResult> => ({
       records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,
       response: fetch(machine, 'newest'),
     });
-    return responseFromCompletionCallback<FetchedOffsets>(
+    return responseFromCompletionCallback<GroupOffsetFetchResult>(
       (settle) => this.#runtime.write(partition, operation, settle),
       failed,
     );

@@ -22,11 +22,11 @@ import { ConsumerMembership } from './consumer-membership.ts';
 import type { GroupContext } from './group-context.ts';
 import { GroupMigration } from './group-migration.ts';
 import { PartitionOwnershipTracker } from './group-ownership.ts';
-import { GroupOffsets } from './group-offsets.ts';
+import { GroupOffsetsHandler } from './group-offsets.ts';
 import { ClassicRebalancer } from './group-rebalance.ts';
 import { type GroupCoordinatorResult, groupTombstone, noOpResult } from './group-records.ts';
 import { type Group, GroupRegistry } from './group-registry.ts';
-import { TopicMetadataHashes } from './group-subscription.ts';
+import { TopicMetadataHasher } from './group-subscription.ts';
 import { OffsetStore } from './offset-store.ts';
 import { RegexSubscriptions } from './regex-subscriptions.ts';
 import { ShareGroup, type ShareGroupRecord } from './share/share-group.ts';
@@ -34,10 +34,10 @@ import { ShareHeartbeatHandler } from './share/share-heartbeat.ts';
 import { ShareMembership } from './share/share-membership.ts';
 import { ShareStateOperations } from './share/share-offsets.ts';
 import { type PartitionIndexesByTopic, toPartitionIndexesByTopic } from './share/share-topics.ts';
-import { StreamsGroup, type StreamsRecord } from './streams/streams-group.ts';
+import { StreamsGroup, type StreamsGroupRecord } from './streams/streams-group.ts';
 import { StreamsHeartbeatHandler } from './streams/streams-heartbeat.ts';
 import { StreamsMembership } from './streams/streams-membership.ts';
-import { TransactionalOffsets } from './transactional-offsets.ts';
+import { TxnOffsetCommitHandler } from './transactional-offsets.ts';
 
 export type GroupStateMachineOptions = Pick<
   GroupContext,
@@ -73,8 +73,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly consumers: ConsumerHeartbeatHandler;
   readonly #consumerMembership: ConsumerMembership;
   readonly #regexes: RegexSubscriptions;
-  readonly offsets: GroupOffsets;
-  readonly transactionalOffsets: TransactionalOffsets;
+  readonly offsets: GroupOffsetsHandler;
+  readonly transactionalOffsets: TxnOffsetCommitHandler;
   readonly shareHeartbeat: ShareHeartbeatHandler;
   readonly shareOffsets: ShareStateOperations;
   readonly #shareMembership: ShareMembership;
@@ -95,7 +95,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     };
     this.#context = context;
     this.#rebalance = new ClassicRebalancer(context);
-    const hashes = new TopicMetadataHashes();
+    const hashes = new TopicMetadataHasher();
     const migration = new GroupMigration(context, this.#rebalance, hashes);
     const membership = new ConsumerMembership(context, hashes, migration);
     const regexes = new RegexSubscriptions(context, membership, hashes);
@@ -106,8 +106,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     this.#regexes = regexes;
     this.classicJoin = new ClassicJoinHandler(context, this.#rebalance, inConsumer);
     this.membership = new ClassicMembership(context, this.#rebalance, inConsumer);
-    this.offsets = new GroupOffsets(context, this.#rebalance, this.store);
-    this.transactionalOffsets = new TransactionalOffsets(context);
+    this.offsets = new GroupOffsetsHandler(context, this.#rebalance, this.store);
+    this.transactionalOffsets = new TxnOffsetCommitHandler(context);
     this.#shareMembership = new ShareMembership(context, hashes);
     this.shareHeartbeat = new ShareHeartbeatHandler(context, this.#shareMembership, hashes);
     this.shareOffsets = new ShareStateOperations(context);
@@ -178,7 +178,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
    * removes the group and returns null. Also returns null for any tombstone of an unknown group.
    */
   #groupForRecord<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
-    record: ConsumerGroupRecord | ShareGroupRecord | StreamsRecord,
+    record: ConsumerGroupRecord | ShareGroupRecord | StreamsGroupRecord,
     offset: number,
     Kind: new (groupId: string) => G,
   ): G | null {

@@ -29,7 +29,7 @@ import {
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, groupTombstone } from './group-records.ts';
 import type { ClassicRebalancer } from './group-rebalance.ts';
-import type { TopicMetadataHashes } from './group-subscription.ts';
+import type { TopicMetadataHasher } from './group-subscription.ts';
 import { computeGroupSubscription } from './group-subscription.ts';
 
 /** Size of the version prefix of a serialized subscription or assignment. */
@@ -47,9 +47,9 @@ export type ClassicSubscription = {
 export class GroupMigration {
   readonly #context: GroupContext;
   readonly #rebalance: ClassicRebalancer;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
 
-  constructor(context: GroupContext, rebalance: ClassicRebalancer, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, rebalance: ClassicRebalancer, hashes: TopicMetadataHasher) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#hashes = hashes;
@@ -106,7 +106,7 @@ export class GroupMigration {
     // is selected before the first generation.
     const metadata = member.metadata(classic.protocolName ?? '') ?? member.protocols[0]?.metadata ?? null;
     const assignment = readAssignment(member.assignment);
-    const subscription = metadata === null ? null : readSubscription(metadata);
+    const subscription = metadata === null ? null : parseClassicSubscription(metadata);
     if (subscription === null || assignment === null) throw refuse('the embedded consumer protocol is malformed');
     if (assignment.userData !== null && assignment.userData.length > 0) {
       throw refuse(
@@ -284,7 +284,7 @@ function targetOf({ assigned }: ConsumerGroupMember): PartitionsByTopicId {
 }
 
 /** Parses an embedded consumer protocol subscription. Returns null if it is malformed. */
-export function readSubscription(metadata: Buffer): ClassicSubscription | null {
+export function parseClassicSubscription(metadata: Buffer): ClassicSubscription | null {
   try {
     const version = Math.min(readEmbeddedProtocolVersion(metadata), assignmentVersionMax);
     const read = consumerProtocolSubscription.decodeFrom(metadata.subarray(versionBytes), version);

@@ -18,7 +18,7 @@ import {
 } from './group-records.ts';
 import type { ClassicRebalancer } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
-import type { OffsetReadVisibility, OffsetStore } from './offset-store.ts';
+import type { OffsetStoreLayer, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
 /** The offsets requested for one group in an OffsetFetch, in the same form for all request versions. */
@@ -51,7 +51,7 @@ export type OffsetCommitTopics = OffsetCommitRequest['topics'];
 const groupNotFoundFrom = 9;
 const noRetentionTime = -1;
 
-export class GroupOffsets {
+export class GroupOffsetsHandler {
   readonly #context: GroupContext;
   readonly #rebalance: ClassicRebalancer;
   readonly #store: OffsetStore;
@@ -124,7 +124,7 @@ export class GroupOffsets {
    * Returns a group's committed offsets. With `requireStable`, a partition that has an offset in an open transaction
    * gets UNSTABLE_OFFSET_COMMIT.
    */
-  fetch(query: GroupOffsetFetchQuery, layer: OffsetReadVisibility, requireStable: boolean): OffsetFetchTopicResult[] {
+  fetch(query: GroupOffsetFetchQuery, layer: OffsetStoreLayer, requireStable: boolean): OffsetFetchTopicResult[] {
     const { groupId, memberId, memberEpoch } = query;
     const known = this.#context.groups.get(groupId);
     // A share group has no committed offsets, so it is treated like an unknown group.
@@ -153,7 +153,7 @@ export class GroupOffsets {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
   }
 
-  #fetchAll(groupId: string, layer: OffsetReadVisibility, requireStable: boolean): OffsetFetchTopicResult[] {
+  #fetchAll(groupId: string, layer: OffsetStoreLayer, requireStable: boolean): OffsetFetchTopicResult[] {
     const topics = new Map<string, { topicId: string; partitions: OffsetFetchPartitionResult[] }>();
     for (const [name, partition, committed] of this.#store.all(groupId, layer)) {
       if (isMismatch(committed.topicId, this.#idOf(name))) continue;

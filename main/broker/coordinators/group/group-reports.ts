@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';
 import type { GroupReport } from '../../contract.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { ConsumerGroup } from './consumer-group.ts';
-import type { OwnedPartitions, PartitionsByTopicId } from './consumer-group-member.ts';
+import type { PartitionAssignmentEpochs, PartitionsByTopicId } from './consumer-group-member.ts';
 import type { OffsetStore } from './offset-store.ts';
 import type { Group, GroupRegistry } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
@@ -16,7 +16,7 @@ export type GroupReportChanges = { readonly changed: readonly GroupReport[]; rea
 /** The state of one partition of the offsets topic. */
 type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: OffsetStore };
 
-export class GroupReports {
+export class GroupReportTracker {
   readonly #changed = new Set<string>();
   /** Groups that were reported before, and whose removal must therefore be reported too. */
   readonly #reported = new Set<string>();
@@ -87,7 +87,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
 }
 
 export function resolvePartitionTopicNames(
-  owned: OwnedPartitions | PartitionsByTopicId,
+  owned: PartitionAssignmentEpochs | PartitionsByTopicId,
   { topics }: MetadataImage,
 ): { topic: string; partition: number }[] {
   return [...owned].flatMap(([topicId, partitions]) => {

@@ -87,7 +87,7 @@ type KnownHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['
  * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by Kafka is valid in Highwater and vice
  * versa.
  */
-export class TopicMetadataHashes {
+export class TopicMetadataHasher {
   readonly #known = new Map<string, KnownHash>();
 
   /**

@@ -8,7 +8,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { GroupHarness } from '../coordinators.test-kit.ts';
-import type { FetchedOffsets } from './group-coordinator.ts';
+import type { GroupOffsetFetchResult } from './group-coordinator.ts';
 
 async function load(groupId: string): Promise<GroupHarness> {
   const archive = 'tests/conformance/vectors/datadir/clean-node-1.tar.gz';
@@ -24,12 +24,12 @@ async function load(groupId: string): Promise<GroupHarness> {
   return harness;
 }
 
-function fetchAll(harness: GroupHarness, groupId: string): Promise<FetchedOffsets> {
+function fetchAll(harness: GroupHarness, groupId: string): Promise<GroupOffsetFetchResult> {
   const query = { groupId, memberId: null, memberEpoch: -1, topics: null };
   return harness.settle(harness.coordinator.fetchOffsets(query, true));
 }
 
-function offsetsOf({ topics }: FetchedOffsets): string[] {
+function offsetsOf({ topics }: GroupOffsetFetchResult): string[] {
   return topics
     .flatMap(({ name, partitions }) =>
       partitions.map(

@@ -31,7 +31,7 @@ type Topics = Map<string, Map<number, Entry>>;
 type PendingOffset = { readonly value: OffsetAndMetadata; readonly offset: number };
 type PendingTopics = Map<string, Map<number, PendingOffset>>;
 
-export type OffsetReadVisibility = 'newest' | 'committed';
+export type OffsetStoreLayer = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
@@ -45,13 +45,13 @@ export class OffsetStore {
    */
   isTracking = false;
 
-  get(groupId: string, topic: string, partition: number, layer: OffsetReadVisibility): OffsetAndMetadata | null {
+  get(groupId: string, topic: string, partition: number, layer: OffsetStoreLayer): OffsetAndMetadata | null {
     return this.#groups.get(groupId)?.get(topic)?.get(partition)?.[layer] ?? null;
   }
 
   *all(
     groupId: string,
-    layer: OffsetReadVisibility,
+    layer: OffsetStoreLayer,
   ): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
     for (const [topic, partitions] of this.#groups.get(groupId) ?? []) {
       for (const [partition, entry] of partitions) {

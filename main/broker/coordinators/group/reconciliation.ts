@@ -10,7 +10,7 @@ import {
   advanceMemberEpoch,
   type ConsumerGroupMember,
   noPartitions,
-  type OwnedPartitions,
+  type PartitionAssignmentEpochs,
   type PartitionsByTopicId,
 } from './consumer-group-member.ts';
 
@@ -61,7 +61,7 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
  * Whether the member may still own any of the `revoked` partitions. Assumes that it does if the heartbeat has no
  * partition list.
  */
-function stillHolds(reported: ReportedOwnedPartitions, revoked: OwnedPartitions): boolean {
+function stillHolds(reported: ReportedOwnedPartitions, revoked: PartitionAssignmentEpochs): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
     const pending = revoked.get(topicId);

@@ -12,7 +12,7 @@ import type { ConsumerMembership } from './consumer-membership.ts';
 import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
-import { membersAfterChanges, type TopicMetadataHashes, computeGroupSubscription } from './group-subscription.ts';
+import { membersAfterChanges, type TopicMetadataHasher, computeGroupSubscription } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
 /**
@@ -21,7 +21,7 @@ import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/
  * - `changed`: the member has a new regex, which has not been matched against the topics yet.
  * - `resolved`: the member removed its regex, or switched to one whose matching topics are already known.
  */
-export type RegexChange = 'none' | 'changed' | 'resolved';
+export type RegexSubscriptionChange = 'none' | 'changed' | 'resolved';
 
 /** The minimum time between a stored resolution of a group's regexes and the next one, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
@@ -46,11 +46,11 @@ type Matching = {
 export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
   /** The offset of the latest metadata image that added a topic, or 0 if none has since this partition was loaded. */
   #newTopicsVersion = 0;
 
-  constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHasher) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
@@ -64,12 +64,12 @@ export class RegexSubscriptions {
    * Handles any change of the member's regex, and schedules a resolution if one is due. `mayDescribe` filters the
    * topics that may match; null allows all. Throws INVALID_REGULAR_EXPRESSION for an invalid regex.
    */
-  update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
+  update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexSubscriptionChange {
     const { group, before, after, records } = progress;
     const oldRegex = before.subscribedTopicRegex;
     const is = after.subscribedTopicRegex;
     const subscribers = (regex: string): number => countOf(group, regex);
-    let change: RegexChange = 'none';
+    let change: RegexSubscriptionChange = 'none';
     let isUnknown = false;
     if (oldRegex !== is) {
       change = 'changed';

@@ -22,7 +22,7 @@ import type { Group } from './group-registry.ts';
  */
 const offsetCommitValidationVersion = 9;
 
-export class TransactionalOffsets {
+export class TxnOffsetCommitHandler {
   readonly #context: GroupContext;
 
   constructor(context: GroupContext) {

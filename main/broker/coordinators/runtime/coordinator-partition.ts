@@ -14,7 +14,7 @@ import type { VerificationGuard } from '../../log/log-types.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type {
   CoordinatorRecordCodec,
-  CoordinatorRecordShape,
+  AnyCoordinatorRecord,
   EncodedKeyAndValue,
   WritableCoordinatorRecord,
 } from '../../../wire/protocol/coordinator-record-frame.ts';
@@ -33,7 +33,7 @@ import { KeyedTimers } from './keyed-timers.ts';
 import { PartitionLoader } from './partition-loader.ts';
 import type { CoordinatorResult, StateMachineFactory, StateMachine } from './state-machine.ts';
 
-export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M extends StateMachine<R>> = {
+export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extends StateMachine<R>> = {
   readonly topic: string;
   readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
@@ -86,7 +86,7 @@ type OpenBatch = {
   readonly flush: Timer;
 };
 
-export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends StateMachine<R>> {
+export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends StateMachine<R>> {
   readonly partition: PartitionId;
   state: 'initial' | 'loading' | 'active' | 'failed' | 'closed' = 'initial';
   leaderEpoch: LeaderEpoch;

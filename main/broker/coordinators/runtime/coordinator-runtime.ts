@@ -3,7 +3,7 @@
 
 import { toPartitionId, type LeaderEpoch } from '../../../core/ids.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import type { CoordinatorRecordShape } from '../../../wire/protocol/coordinator-record-frame.ts';
+import type { AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';
 import {
   CoordinatorPartition,
   type CoordinatorPartitionOptions,
@@ -13,7 +13,7 @@ import {
 } from './coordinator-partition.ts';
 import type { CoordinatorResult, StateMachine } from './state-machine.ts';
 
-export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends StateMachine<R>> {
+export class CoordinatorRuntime<R extends AnyCoordinatorRecord, M extends StateMachine<R>> {
   readonly #options: CoordinatorPartitionOptions<R, M>;
   readonly #partitions = new Map<number, CoordinatorPartition<R, M>>();
   #isClosed = false;

@@ -2,11 +2,8 @@
 // partition does not block the broker. Corrupted data fails the load, because skipping it could lose commits.
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
-import type {
-  CoordinatorRecordCodec,
-  CoordinatorRecordShape,
-} from '../../../wire/protocol/coordinator-record-frame.ts';
-import { CodecNotLoaded } from '../../../wire/records/compression/codec-not-loaded.ts';
+import type { CoordinatorRecordCodec, AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';
+import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
 import { prepareCompression } from '../../../wire/records/compression/compression.ts';
 import { readEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import { forEachBatch, type RecordBatch } from '../../../wire/records/record-batch.ts';
@@ -15,7 +12,7 @@ import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { StateMachine } from './state-machine.ts';
 
-export type LoaderOptions<R extends CoordinatorRecordShape> = {
+export type PartitionLoaderOptions<R extends AnyCoordinatorRecord> = {
   readonly host: CoordinatorPartitionAccess;
   readonly clock: Clock;
   readonly topic: string;
@@ -33,12 +30,12 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly onFailed: (error: unknown) => void;
 };
 
-export class PartitionLoader<R extends CoordinatorRecordShape> {
-  readonly #options: LoaderOptions<R>;
+export class PartitionLoader<R extends AnyCoordinatorRecord> {
+  readonly #options: PartitionLoaderOptions<R>;
   #position = toOffset(0);
   #recordCount = 0;
 
-  constructor(options: LoaderOptions<R>) {
+  constructor(options: PartitionLoaderOptions<R>) {
     this.#options = options;
   }
 
@@ -59,7 +56,7 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     try {
       step();
     } catch (error) {
-      if (!(error instanceof CodecNotLoaded)) this.#options.onFailed(error);
+      if (!(error instanceof CodecNotLoadedError)) this.#options.onFailed(error);
       // Load the missing compression codec and read the chunk again. That is safe because no record of the compressed
       // batch has been replayed yet.
       else prepareCompression(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);

@@ -1,7 +1,7 @@
 // The interface between a coordinator and the runtime. A coordinator is a state machine backed by a log: operations
 // return records, replaying those records changes the state, and responses wait until the records are committed.
 
-import type { CoordinatorRecordShape } from '../../../wire/protocol/coordinator-record-frame.ts';
+import type { AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';
 import type { KeyedTimers } from './keyed-timers.ts';
 
 /** The result of an operation: records to append, and the response to send once they are committed. */
@@ -25,7 +25,7 @@ export type CoordinatorResult<Record, Response> = {
   readonly onSettled?: (errorCode: number) => void;
 };
 
-export type StateMachine<R extends CoordinatorRecordShape> = {
+export type StateMachine<R extends AnyCoordinatorRecord> = {
   /** Applies a record that may not be committed yet. `producerId` is −1 outside transactions. */
   replay(record: R, offset: number, producerId: number): void;
   /** Applies the marker that ends a producer's transaction. `offset` is the log offset of the marker. */
@@ -59,6 +59,6 @@ export type StateMachineServices<Record, M> = {
   readonly nextOffset: () => number;
 };
 
-export type StateMachineFactory<R extends CoordinatorRecordShape, M extends StateMachine<R>> = (
+export type StateMachineFactory<R extends AnyCoordinatorRecord, M extends StateMachine<R>> = (
   services: StateMachineServices<R, M>,
 ) => M;

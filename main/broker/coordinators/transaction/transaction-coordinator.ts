@@ -65,7 +65,7 @@ type OperationResult<T> =
   | { readonly errorCode: number; readonly value: null };
 
 /** The partitions in a transaction, or an error code. */
-export type VerificationResult =
+export type TransactionVerifyResult =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly partitions: TransactionPartitions }
   | { readonly errorCode: number; readonly partitions: null };
 
@@ -190,7 +190,7 @@ export class TransactionCoordinator {
     return errorCode;
   }
 
-  async verify(identity: TransactionIdentity): Promise<VerificationResult> {
+  async verify(identity: TransactionIdentity): Promise<TransactionVerifyResult> {
     if (identity.transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST, partitions: null };
     if (!this.#isCertain()) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, partitions: null };
     const partition = this.partitionFor(identity.transactionalId);

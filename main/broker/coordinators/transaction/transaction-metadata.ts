@@ -178,7 +178,7 @@ export function addTransactionPartitions(
   });
 }
 
-export type PrepareOptions = {
+export type TransitionToPreparedOptions = {
   readonly type: 'COMMIT' | 'ABORT';
   readonly transactionVersion: number;
   /** The new producer id if the epoch is exhausted, otherwise −1. */
@@ -190,7 +190,10 @@ export type PrepareOptions = {
  * Returns the transaction metadata in state PrepareCommit or PrepareAbort. Once the record for this state is
  * replicated, the transaction's outcome cannot change.
  */
-export function transitionToPrepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
+export function transitionToPrepared(
+  before: TransactionMetadata,
+  options: TransitionToPreparedOptions,
+): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);

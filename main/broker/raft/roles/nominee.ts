@@ -36,7 +36,7 @@ export class VoteTally {
   }
 }
 
-export class Prospective {
+export class ProspectiveRole {
   readonly name = 'prospective';
   readonly epoch: number;
   /** The last known leader. If the pre-vote times out, the node goes back to following that leader where possible. */
@@ -77,7 +77,7 @@ export class Prospective {
   }
 }
 
-export class Candidate {
+export class CandidateRole {
   readonly name = 'candidate';
   readonly epoch: number;
   readonly leader = null;

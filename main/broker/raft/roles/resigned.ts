@@ -4,7 +4,7 @@
 
 import type { QuorumVoteRequest } from '../quorum-types.ts';
 
-export class Resigned {
+export class ResignedRole {
   readonly name = 'resigned';
   readonly epoch: number;
   readonly leader = null;

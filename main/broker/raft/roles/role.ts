@@ -13,8 +13,8 @@
 
 import type { Follower } from './follower.ts';
 import type { Leader } from './leader.ts';
-import type { Candidate, Prospective } from './nominee.ts';
-import type { Resigned } from './resigned.ts';
-import type { Unattached } from './unattached.ts';
+import type { CandidateRole, ProspectiveRole } from './nominee.ts';
+import type { ResignedRole } from './resigned.ts';
+import type { UnattachedRole } from './unattached.ts';
 
-export type QuorumRole = Unattached | Prospective | Candidate | Follower | Leader | Resigned;
+export type QuorumRole = UnattachedRole | ProspectiveRole | CandidateRole | Follower | Leader | ResignedRole;

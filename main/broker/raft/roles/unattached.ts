@@ -2,7 +2,7 @@
 
 import type { QuorumVoteRequest } from '../quorum-types.ts';
 
-export class Unattached {
+export class UnattachedRole {
   readonly name = 'unattached';
   readonly epoch: number;
   /**

@@ -7,7 +7,7 @@ import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { rejectedLoginBackoffMs } from '../../../wire/net/login-gate.ts';
 import { LoginError } from '../../../wire/net/sasl/sasl-client.ts';
 
-export type TokenEndpoint = {
+export type OAuthTokenProviderOptions = {
   readonly clock: Clock;
   readonly url: string;
   readonly clientId: string;
@@ -46,7 +46,7 @@ const defaultLifetimeSeconds = 300;
 const transientBackoffMs = 500;
 
 export class OAuthTokenProvider {
-  readonly #endpoint: TokenEndpoint;
+  readonly #endpoint: OAuthTokenProviderOptions;
   readonly #connections: HttpConnectionPool;
   #cached: CachedToken | null = null;
   #renewal: Promise<CachedToken> | null = null;
@@ -54,7 +54,7 @@ export class OAuthTokenProvider {
   /** The Authorization header that the endpoint last accepted. */
   #acceptedHeader: string | null = null;
 
-  constructor(endpoint: TokenEndpoint) {
+  constructor(endpoint: OAuthTokenProviderOptions) {
     this.#endpoint = endpoint;
     this.#connections = new HttpConnectionPool({ trusted: endpoint.trusted, certificateChain: null, privateKey: null });
   }

@@ -24,7 +24,7 @@ import {
   type HandoverCallbacks,
 } from './replica-handover.ts';
 
-export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
+export type BrokerAddRemoveEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
 const timeoutMs = 10_000;
 /**
@@ -80,7 +80,7 @@ export class BrokerFleet {
     this.#client.close();
   }
 
-  handlers(): Pick<EndpointHandlers, FleetEndpoint> {
+  handlers(): Pick<EndpointHandlers, BrokerAddRemoveEndpoint> {
     return {
       // By default, respond before the replicas have moved, because moving may take minutes. Progress and errors appear
       // in the cluster view.

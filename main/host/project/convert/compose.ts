@@ -12,13 +12,13 @@ import {
   parseNonNegativeInteger,
   parseConfigValues,
   type SkipReporter,
-  type SourceTopic,
+  type UnconvertedTopic,
 } from './conversion.ts';
 
 export type ComposeConversion = {
   /** Null if no service runs a broker. */
   readonly cluster: ProjectFileCluster | null;
-  readonly topics: readonly SourceTopic[];
+  readonly topics: readonly UnconvertedTopic[];
   readonly serviceNames: readonly string[];
 };
 

@@ -15,7 +15,7 @@ import {
   asList,
   scalarToText,
   type SkipReporter,
-  type SourceTopic,
+  type UnconvertedTopic,
 } from './conversion.ts';
 import type { ProjectConversionResult } from './project-text.ts';
 
@@ -31,7 +31,7 @@ class SourceFileError extends InvalidFileError {
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
 export function convertFiles(sources: readonly SourceFile[]): ProjectConversionResult {
   const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
-  const topics: SourceTopic[] = [];
+  const topics: UnconvertedTopic[] = [];
   const services: string[] = [];
   let cluster: ProjectFileCluster | null = null;
   for (const [file, { where, text }] of sources.entries()) {
@@ -75,7 +75,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
   };
 }
 
-function strimziTopic(resource: unknown, skip: SkipReporter): SourceTopic | null {
+function strimziTopic(resource: unknown, skip: SkipReporter): UnconvertedTopic | null {
   const { kind, metadata, spec } = asMapping(resource);
   const resourceName = scalarToText(asMapping(metadata)['name']) ?? '';
   if (kind !== 'KafkaTopic') {

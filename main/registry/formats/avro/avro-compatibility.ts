@@ -6,11 +6,11 @@ import {
   fullName,
   resolveType,
   type AvroType,
-  type EnumType,
+  type AvroEnumType,
   type AvroField,
-  type FixedType,
+  type AvroFixedType,
   type NamedAvroType,
-  type RecordType,
+  type AvroRecordType,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 type Path = readonly (string | number)[];
@@ -84,7 +84,7 @@ class Comparison {
     });
   }
 
-  #fields(reader: RecordType, writer: RecordType, path: Path): readonly Incompatibility[] {
+  #fields(reader: AvroRecordType, writer: AvroRecordType, path: Path): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index) => {
       const [written, another] = matchingWriterFields(writer, field);
       if (another !== undefined) return [severalFields(field, [...path, 'fields', index])];
@@ -100,7 +100,7 @@ class Comparison {
  * Returns the writer fields that match the reader field's name or one of its aliases. More than one match is an error,
  * as in the Java library.
  */
-function matchingWriterFields(writer: RecordType, field: AvroField): readonly AvroField[] {
+function matchingWriterFields(writer: AvroRecordType, field: AvroField): readonly AvroField[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
 
@@ -120,14 +120,14 @@ function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path)
   return [{ type: 'NAME_MISMATCH', path: pathText([...path, 'name']), message }];
 }
 
-function missingSymbols(reader: EnumType, writer: EnumType, path: Path): readonly Incompatibility[] {
+function missingSymbols(reader: AvroEnumType, writer: AvroEnumType, path: Path): readonly Incompatibility[] {
   const missing = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol));
   if (missing.length === 0 || reader.default !== null) return [];
   const message = `enum ${fullName(reader.name)} has no default and lacks ${missing.join(', ')}`;
   return [{ type: 'MISSING_ENUM_SYMBOLS', path: pathText([...path, 'symbols']), message }];
 }
 
-function differentSize(reader: FixedType, writer: FixedType, path: Path): readonly Incompatibility[] {
+function differentSize(reader: AvroFixedType, writer: AvroFixedType, path: Path): readonly Incompatibility[] {
   if (reader.size === writer.size) return [];
   const message = `${fullName(reader.name)} has ${reader.size} bytes instead of ${writer.size}`;
   return [{ type: 'FIXED_SIZE_MISMATCH', path: pathText([...path, 'size']), message }];

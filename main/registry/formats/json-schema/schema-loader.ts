@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
-import { JsonSchemaRefResolver, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
+import { JsonSchemaRefResolver, type JsonSchemaLocation } from '../../../serde/schemas/json/json-documents.ts';
 import { validateKeywords, detectJsonSchemaDraft, type JsonSchemaDraft } from './keyword-forms.ts';
 import {
   limitKeywords,
@@ -99,7 +99,7 @@ export class JsonSchemaLoader {
     for (const part of partsOf(node)) this.#check(part, checked);
   }
 
-  #subschema(location: JsonLocation): Subschema {
+  #subschema(location: JsonSchemaLocation): Subschema {
     const { json } = location;
     if (typeof json !== 'boolean' && !isObject(json)) {
       throw new InvalidSchema(`a schema is an object in braces, true or false, not ${printJson(json).slice(0, 80)}`);
@@ -113,7 +113,7 @@ export class JsonSchemaLoader {
     };
   }
 
-  #node(location: JsonLocation): SchemaNode {
+  #node(location: JsonSchemaLocation): SchemaNode {
     const known = this.#nodes.get(location.json);
     if (known !== undefined) return known;
     // Only `$ref` is followed while a node is being built. Reaching the same node again therefore means that the
@@ -125,7 +125,7 @@ export class JsonSchemaLoader {
     return node;
   }
 
-  #buildNode(location: JsonLocation): SchemaNode {
+  #buildNode(location: JsonSchemaLocation): SchemaNode {
     const { json } = location;
     if (json === true) return anything;
     if (json === false) return nothing;
@@ -148,7 +148,7 @@ export class JsonSchemaLoader {
   }
 
   /** Builds the nodes for a schema's constraints: for example, one for `type` and one for `enum`. */
-  #parts(given: JsonLocation & { readonly json: JsonObject }): SchemaNode[] {
+  #parts(given: JsonSchemaLocation & { readonly json: JsonObject }): SchemaNode[] {
     const json = this.#isModern ? normalizeModernKeywords(given.json) : withoutKeys(given.json, modernKeywords);
     const location = { ...given, json };
     const parts: SchemaNode[] = [];
@@ -174,7 +174,7 @@ export class JsonSchemaLoader {
     return [...parts, ...this.#typed(location)];
   }
 
-  #typed(location: JsonLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
+  #typed(location: JsonSchemaLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
     const type = location.json.get('type');
     if (type === undefined) {
       const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => location.json.has(keyword)));
@@ -187,7 +187,7 @@ export class JsonSchemaLoader {
     return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
   }
 
-  #ofType(given: Json, location: JsonLocation & { readonly json: JsonObject }): SchemaNode {
+  #ofType(given: Json, location: JsonSchemaLocation & { readonly json: JsonObject }): SchemaNode {
     const type = types.find((each) => each === given);
     const { json } = location;
     switch (type) {
@@ -214,7 +214,7 @@ export class JsonSchemaLoader {
     }
   }
 
-  #object(location: JsonLocation & { readonly json: JsonObject }): ObjectNode {
+  #object(location: JsonSchemaLocation & { readonly json: JsonObject }): ObjectNode {
     const { json } = location;
     const dependencies = new Map<string, readonly string[] | Subschema>();
     for (const keyword of ['dependencies', 'dependentRequired', 'dependentSchemas']) {
@@ -235,7 +235,7 @@ export class JsonSchemaLoader {
     };
   }
 
-  #array(location: JsonLocation & { readonly json: JsonObject }): ArrayNode {
+  #array(location: JsonSchemaLocation & { readonly json: JsonObject }): ArrayNode {
     const { json } = location;
     const [items, prefix] = [json.get('items'), json.get('prefixItems')];
     const tuple = prefix ?? (isArray(items) ? items : null);
@@ -253,7 +253,10 @@ export class JsonSchemaLoader {
     };
   }
 
-  #rest(location: JsonLocation & { readonly json: JsonObject }, ...keywords: readonly string[]): AdditionalConstraint {
+  #rest(
+    location: JsonSchemaLocation & { readonly json: JsonObject },
+    ...keywords: readonly string[]
+  ): AdditionalConstraint {
     const given = keywords.map((keyword) => location.json.get(keyword)).find((value) => value !== undefined);
     if (given === undefined || given === true) return 'anything';
     return given === false ? 'nothing' : this.#subschema({ ...location, json: given });

@@ -219,7 +219,7 @@ const lengthDelimited = 2;
 const depthMax = 100;
 
 /** Decodes a FileDescriptorProto. Throws SchemaProblem if the bytes are not a descriptor. */
-export function readDescriptorBytes(bytes: Uint8Array): Descriptor<'file'> {
+export function decodeFileDescriptor(bytes: Uint8Array): Descriptor<'file'> {
   return read('file', bytes, 0) as Descriptor<'file'>;
 }
 
@@ -271,7 +271,7 @@ function unpacked(bytes: Uint8Array): readonly number[] {
   return numbers;
 }
 
-export function writeDescriptorBytes(file: WritableDescriptor<'file'>): Uint8Array {
+export function encodeFileDescriptor(file: WritableDescriptor<'file'>): Uint8Array {
   return write('file', file);
 }
 

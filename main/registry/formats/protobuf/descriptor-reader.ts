@@ -1,13 +1,13 @@
 // Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. Pure.
 
-import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
-import { protoFieldTypes, protoFieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
+import { SchemaDecodeError } from '../../../serde/schemas/byte-reader.ts';
+import { protoFieldTypes, protoFieldLabels, decodeFileDescriptor, type Descriptor } from './descriptor-codec.ts';
 import { readDescriptorOptions } from './descriptor-options.ts';
 import type {
-  ExtendDeclaration,
+  ProtoExtendBlock,
   FieldDeclaration,
   MessageDeclaration,
-  NumberRanges,
+  ProtoRangesAndNames,
   ProtoEnum,
   ProtoFile,
   ProtoOption,
@@ -37,9 +37,9 @@ export function descriptorToProtoFile(bytes: Uint8Array): ProtoFile | null {
 
 function descriptorOf(bytes: Uint8Array): Descriptor<'file'> | null {
   try {
-    return readDescriptorBytes(bytes);
+    return decodeFileDescriptor(bytes);
   } catch (error) {
-    if (!(error instanceof SchemaProblem)) throw error;
+    if (!(error instanceof SchemaDecodeError)) throw error;
     return null;
   }
 }
@@ -97,7 +97,7 @@ function fieldOf(field: Descriptor<'field'>, label: FieldDeclaration['label'], i
   return { label, type, name: field.name, number: field.number, options };
 }
 
-function extensionsOf(fields: readonly Descriptor<'field'>[], isProto3: boolean): readonly ExtendDeclaration[] {
+function extensionsOf(fields: readonly Descriptor<'field'>[], isProto3: boolean): readonly ProtoExtendBlock[] {
   const names = [...new Set(fields.map(({ extendee }) => extendee ?? ''))];
   return names.map((name) => ({
     name,
@@ -139,6 +139,6 @@ function serviceOf({ name, options, methods }: Descriptor<'service'>): ServiceDe
   };
 }
 
-function rangeOf(from: number, to: number): NumberRanges {
+function rangeOf(from: number, to: number): ProtoRangesAndNames {
   return [from === to ? from : [from, to]];
 }

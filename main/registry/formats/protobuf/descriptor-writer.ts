@@ -3,7 +3,7 @@
 import {
   protoFieldTypes,
   protoFieldLabels,
-  writeDescriptorBytes,
+  encodeFileDescriptor,
   type WritableDescriptor,
 } from './descriptor-codec.ts';
 import { writeDescriptorOptions } from './descriptor-options.ts';
@@ -13,7 +13,7 @@ import {
   scalarTypes,
   type FieldDeclaration,
   type MessageDeclaration,
-  type NumberRanges,
+  type ProtoRangesAndNames,
   type ProtoEnum,
   type ProtoFile,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
@@ -23,7 +23,7 @@ import { qualifyName, type ProtoNameResolver } from '../../../serde/schemas/prot
 const fileName = 'default';
 
 export function protoFileToDescriptor(file: ProtoFile, names: ProtoNameResolver): Uint8Array {
-  return writeDescriptorBytes(new DescriptorWriter(file, names).file());
+  return encodeFileDescriptor(new DescriptorWriter(file, names).file());
 }
 
 type NewMessage = WritableDescriptor<'message'>;
@@ -160,7 +160,7 @@ function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
  * Converts field or enum number ranges to a descriptor's form. `beyond` is added to each range's end. Pass 1 for a
  * message, because its ranges have exclusive ends. Pass 0 for an enum.
  */
-function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: number }[] {
+function rangesOf(numbers: ProtoRangesAndNames, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {
     if (typeof each === 'string') return [];
     const [start, end] = typeof each === 'number' ? [each, each] : each;
@@ -168,7 +168,7 @@ function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: n
   });
 }
 
-function namesOf(numbers: NumberRanges): string[] {
+function namesOf(numbers: ProtoRangesAndNames): string[] {
   return numbers.filter((each) => typeof each === 'string');
 }
 

@@ -12,7 +12,7 @@ import {
 import {
   qualifyName,
   isMapEntry,
-  type NamedType,
+  type ResolvedProtoType,
   type ProtoNameResolver,
 } from '../../../serde/schemas/protobuf/proto-names.ts';
 
@@ -149,7 +149,7 @@ class Comparison {
    * Compares the message types of two fields if either type is imported. The `types` method compares the messages that
    * the file itself defines.
    */
-  #compareImported(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
+  #compareImported(reader: ResolvedProtoType, writer: ResolvedProtoType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;
     if (!(reader.isForeign || writer.isForeign) || this.#seen.has(pair)) return [];
     this.#seen.add(pair);
@@ -190,7 +190,7 @@ function newlyExclusive(
 }
 
 /** Returns the type's wire-compatible group, or null for a message. */
-function groupOf(type: string, named: NamedType | null): readonly string[] | null {
+function groupOf(type: string, named: ResolvedProtoType | null): readonly string[] | null {
   const name = named?.kind === 'enum' ? 'enum' : type;
   return wireGroups.find((group) => group.includes(name)) ?? null;
 }

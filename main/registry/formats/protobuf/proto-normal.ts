@@ -3,10 +3,10 @@
 
 import {
   scalarTypes,
-  type ExtendDeclaration,
+  type ProtoExtendBlock,
   type FieldDeclaration,
   type MessageDeclaration,
-  type NumberRanges,
+  type ProtoRangesAndNames,
   type OptionValue,
   type ProtoFile,
   type ProtoOption,
@@ -91,10 +91,10 @@ function normalField(field: FieldDeclaration, names: ProtoNameResolver, scope: s
 
 /** Merges the `extend` blocks of each extended message. */
 function normalExtensions(
-  extensions: readonly ExtendDeclaration[],
+  extensions: readonly ProtoExtendBlock[],
   names: ProtoNameResolver,
   scope: string,
-): readonly ExtendDeclaration[] {
+): readonly ProtoExtendBlock[] {
   const byName = new Map<string, FieldDeclaration[]>();
   for (const { name, fields } of extensions) {
     const fullName = `.${names.require(name, scope).fullName}`;
@@ -103,13 +103,13 @@ function normalExtensions(
   return [...byName].map(([name, fields]) => ({ name, fields: fields.sort(byNumber) }));
 }
 
-function normalNumbers(reserved: readonly NumberRanges[]): readonly NumberRanges[number][] {
+function normalNumbers(reserved: readonly ProtoRangesAndNames[]): readonly ProtoRangesAndNames[number][] {
   const single = reserved.flat().map((each) => (Array.isArray(each) && each[0] === each[1] ? Number(each[0]) : each));
   return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
 }
 
 /** Returns the sort key of a number, a range or a reserved name. Names sort last. */
-function startOf(each: NumberRanges[number]): number {
+function startOf(each: ProtoRangesAndNames[number]): number {
   return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
 }
 

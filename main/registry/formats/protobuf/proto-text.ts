@@ -2,11 +2,11 @@
 
 import {
   fieldNumberMax,
-  type ExtendDeclaration,
+  type ProtoExtendBlock,
   type FieldDeclaration,
   type GroupDeclaration,
   type MessageDeclaration,
-  type NumberRanges,
+  type ProtoRangesAndNames,
   type OptionValue,
   type ProtoEnum,
   type ProtoFile,
@@ -73,7 +73,7 @@ function groupLines({ label, name, number, fields, groups }: GroupDeclaration): 
   return block(head, [fields.flatMap(fieldLines), groups.flatMap(groupLines)]);
 }
 
-function extendLines({ name, fields }: ExtendDeclaration): Lines {
+function extendLines({ name, fields }: ProtoExtendBlock): Lines {
   return block(`extend ${name}`, [fields.flatMap(fieldLines)]);
 }
 
@@ -108,11 +108,11 @@ function linesOf(text: string): Lines {
   return text.split('\n');
 }
 
-function reservedLine(numbers: NumberRanges): string {
+function reservedLine(numbers: ProtoRangesAndNames): string {
   return `reserved ${numbersText(numbers)};`;
 }
 
-function numbersText(numbers: NumberRanges): string {
+function numbersText(numbers: ProtoRangesAndNames): string {
   const texts = numbers.map((each) => {
     if (typeof each === 'string') return `"${each}"`;
     if (typeof each === 'number') return String(each);

@@ -1,14 +1,16 @@
 // Route definitions and path matching. Pure.
 
 import type { PrintableJson } from '../../../serde/json/json-tree.ts';
-import type { WriteDecision } from '../operations/settings.ts';
+import type { PlannedRegistryWrite } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
 /**
  * Performs a registry write. It calls `decide` once all earlier writes have finished, and appends the records that
  * `decide` returns to the `_schemas` topic.
  */
-export type RegistryWriter = <RouteResponse>(decide: () => WriteDecision<RouteResponse>) => Promise<RouteResponse>;
+export type RegistryWriter = <RouteResponse>(
+  decide: () => PlannedRegistryWrite<RouteResponse>,
+) => Promise<RouteResponse>;
 
 export type RouteResponse = PrintableJson | RawTextResponse;
 

@@ -8,7 +8,7 @@ import type { SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, canonicalSubject, splitSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
-import { matchesSubjectPrefix } from './subject-prefix.ts';
+import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { toSchemaVersionResponse } from './views.ts';
 
 /** The page size limit of Confluent's registry. */
@@ -35,7 +35,9 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
       path: '/schemas',
       handle: (call) => {
         // Without a prefix, list only the default context. The /subjects endpoint, in contrast, lists all contexts.
-        const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
+        const subjects = state
+          .subjects(call.filter)
+          .filter(createSubjectPrefixFilter(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);
           return call.isSet('latestOnly') ? all.slice(-1) : all;

@@ -5,7 +5,7 @@ import { subjectContext, allContextsPrefix, splitSubject } from '../../subjects.
 /**
  * Returns a filter for subjects. `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts.
  */
-export function matchesSubjectPrefix(prefix: string): (subject: string) => boolean {
+export function createSubjectPrefixFilter(prefix: string): (subject: string) => boolean {
   if (prefix.startsWith(allContextsPrefix)) {
     const inContext = prefix.slice(allContextsPrefix.length);
     return (subject) => splitSubject(subject).subject.startsWith(inContext);

@@ -7,7 +7,7 @@ import type { SchemaVersion } from '../state/registry-state.ts';
 import { canonicalSubject, resolveReferencedSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
-import { matchesSubjectPrefix } from './subject-prefix.ts';
+import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { schemaResponseFields, toSchemaVersionResponse } from './views.ts';
 
 export function createSubjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
@@ -20,7 +20,8 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
     {
       method: 'GET',
       path: '/subjects',
-      handle: (call) => call.page(state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix')))),
+      handle: (call) =>
+        call.page(state.subjects(call.filter).filter(createSubjectPrefixFilter(call.text('subjectPrefix')))),
     },
     {
       method: 'GET',

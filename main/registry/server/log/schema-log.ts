@@ -24,12 +24,12 @@ import type { SerializedRegistryRecord } from '../state/records.ts';
 import { ensureSchemasTopic } from './schemas-topic.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 
-export type LoggedRecord = SerializedRegistryRecord & { readonly timestamp: number };
+export type TimestampedRegistryRecord = SerializedRegistryRecord & { readonly timestamp: number };
 
 /** The state machine that the records are applied to. */
 export type SchemaLogStateMachine = {
   /** Receives records in log order. */
-  apply(records: readonly LoggedRecord[]): void;
+  apply(records: readonly TimestampedRegistryRecord[]): void;
   /** Discards all state. Called before the log is replayed from the start. */
   reset(): void;
 };
@@ -161,7 +161,7 @@ export class SchemaLog {
    * partial state.
    */
   async #reload(): Promise<void> {
-    const records: LoggedRecord[] = [];
+    const records: TimestampedRegistryRecord[] = [];
     let offset = 0;
     for (;;) {
       const fetched = (await this.#isHighWatermarkCurrent()) ? await this.#fetch(offset) : null;
@@ -215,7 +215,7 @@ export class SchemaLog {
     // startup, and registries normally do not compress.
     const codec = bytes === null ? null : findCodecToLoad(bytes);
     if (codec !== null) await prepareCompression(codec);
-    const records: LoggedRecord[] = [];
+    const records: TimestampedRegistryRecord[] = [];
     let nextOffset = fetchOffset;
     for (const batch of bytes === null ? [] : iterateBatches(bytes)) {
       if (!batch.isControl) {

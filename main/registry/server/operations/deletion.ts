@@ -5,14 +5,14 @@ import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { defaultContext, joinSubject } from '../../subjects.ts';
-import { requireWritable, type WriteDecision } from './settings.ts';
+import { requireWritable, type PlannedRegistryWrite } from './settings.ts';
 
 /** Deletes one version. The response is its version number. */
 export function deleteVersion(
   state: RegistryState,
   version: SchemaVersion,
   isPermanent: boolean,
-): WriteDecision<number> {
+): PlannedRegistryWrite<number> {
   const { subject, version: number } = version;
   if (!isPermanent && version.deleted) {
     const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
@@ -46,7 +46,7 @@ export function deleteSubject(
   state: RegistryState,
   subject: string,
   isPermanent: boolean,
-): WriteDecision<readonly number[]> {
+): PlannedRegistryWrite<readonly number[]> {
   const all = state.versions(subject, 'all');
   if (all.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
   const live = all.filter(({ deleted }) => !deleted);
@@ -72,7 +72,7 @@ export function deleteSubject(
   return { records: [...records, ...settingTombstones(state, subject)], result };
 }
 
-export function deleteContext(state: RegistryState, context: string): WriteDecision<null> {
+export function deleteContext(state: RegistryState, context: string): PlannedRegistryWrite<null> {
   if (state.subjectsUnder(joinSubject(context, '')).length > 0) {
     throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, possibly soft-deleted ones`);
   }

@@ -20,7 +20,7 @@ import {
   isImportMode,
   resolveEffectiveMode,
   requireWritable,
-  type WriteDecision,
+  type PlannedRegistryWrite,
 } from './settings.ts';
 
 /** A schema as a client sends it. */
@@ -92,7 +92,7 @@ export class SchemaRegistrationService {
     subject: string,
     sent: SubmittedSchema,
     options: { normalize: boolean; force: boolean },
-  ): WriteDecision<RegisteredSchema> {
+  ): PlannedRegistryWrite<RegisteredSchema> {
     requireValidSubject(subject);
     const config = resolveEffectiveConfig(this.#state, subject);
     // Look for an existing registration before checking the mode, so that registering a known schema succeeds even in
@@ -188,7 +188,7 @@ export class SchemaRegistrationService {
     subject: string,
     { stored }: Prepared,
     given: { id: number | null; version: number },
-  ): WriteDecision<RegisteredSchema> {
+  ): PlannedRegistryWrite<RegisteredSchema> {
     const context = subjectContext(subject);
     const guid = computeSchemaGuid(stored);
     const [known] = this.#state.withGuid(context, guid);

@@ -22,7 +22,7 @@ export const defaultCompatibilityLevel = 'BACKWARD';
 const defaultMode = 'READWRITE';
 
 /** The records that a request writes, and the response to send once they are stored. */
-export type WriteDecision<Result> = { readonly records: readonly RegistryRecord[]; readonly result: Result };
+export type PlannedRegistryWrite<Result> = { readonly records: readonly RegistryRecord[]; readonly result: Result };
 
 /**
  * Returns the keys under which a setting is looked up, in order: the subject, its context, and the `.__GLOBAL` context.
@@ -88,7 +88,7 @@ export function updateConfig(
   state: RegistryState,
   subject: string | null,
   { changes, cleared }: { readonly changes: StoredConfig; readonly cleared: readonly string[] },
-): WriteDecision<StoredConfig> {
+): PlannedRegistryWrite<StoredConfig> {
   const level = changes.compatibilityLevel?.toUpperCase();
   if (level !== undefined && !(compatibilityLevels as readonly string[]).includes(level)) {
     throw new RegistryError(
@@ -115,14 +115,17 @@ export function updateConfig(
 }
 
 /** Removes the compatibility level and keeps other settings. */
-export function deleteCompatibilityLevel(state: RegistryState, subject: string | null): WriteDecision<StoredConfig> {
+export function deleteCompatibilityLevel(
+  state: RegistryState,
+  subject: string | null,
+): PlannedRegistryWrite<StoredConfig> {
   const others = Object.keys(state.config(subject) ?? {}).filter((key) => key !== 'compatibilityLevel');
   if (others.length === 0) return deleteConfig(state, subject);
   return updateConfig(state, subject, { changes: {}, cleared: ['compatibilityLevel'] });
 }
 
 /** Deletes a config. The response is the previous config. */
-export function deleteConfig(state: RegistryState, subject: string | null): WriteDecision<StoredConfig> {
+export function deleteConfig(state: RegistryState, subject: string | null): PlannedRegistryWrite<StoredConfig> {
   const config = state.config(subject);
   if (config === null && subject !== null) {
     throw new RegistryError('subjectNotFound', `subject "${subject}" has no config of its own`);
@@ -139,7 +142,7 @@ export function updateMode(
   subject: string | null,
   wanted: string,
   force: boolean,
-): WriteDecision<string> {
+): PlannedRegistryWrite<string> {
   const mode = wanted.toUpperCase();
   if (!modes.includes(mode)) {
     throw new RegistryError('invalidMode', `${wanted} is not a mode. Valid modes: READWRITE, READONLY and IMPORT`);
@@ -165,7 +168,11 @@ export function updateMode(
 }
 
 /** Deletes a mode setting. If `subject` names a context, `recursive` also deletes the modes of the subjects in it. */
-export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): WriteDecision<string> {
+export function deleteMode(
+  state: RegistryState,
+  subject: string | null,
+  recursive: boolean,
+): PlannedRegistryWrite<string> {
   const mode = state.mode(subject);
   if (mode === null && subject !== null) {
     throw new RegistryError('subjectNotFound', `subject "${subject}" has no mode of its own`);

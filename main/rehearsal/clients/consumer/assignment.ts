@@ -7,7 +7,7 @@ import { offsetFetchApi } from '../../../wire/protocol/messages/offset-fetch.ts'
 import { listOffsetForTimestamp } from '../read-back.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
-import type { AddTimelineMark } from './member-marks.ts';
+import type { TimelineEventCallback } from './member-marks.ts';
 
 export type AssignmentStateOptions = Pick<
   GroupMemberOptions,
@@ -15,7 +15,7 @@ export type AssignmentStateOptions = Pick<
 > & {
   readonly client: ClusterClient;
   readonly session: GroupSession;
-  readonly addMark: AddTimelineMark;
+  readonly addMark: TimelineEventCallback;
 };
 
 const commitIntervalMs = 400;

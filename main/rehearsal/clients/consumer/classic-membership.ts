@@ -8,7 +8,7 @@ import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
 import { decodeAssignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
 import { RejoinRequired } from './group-session.ts';
-import { partitionsText } from './member-marks.ts';
+import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const protocolType = 'consumer';
@@ -99,11 +99,11 @@ export class ClassicMembership implements GroupMembership {
       await assignment.revokeExcept(assigned);
       // Rejoin to trigger a second rebalance, which assigns the revoked partitions to their new owners.
       session.mustRejoin = true;
-      addMark('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
+      addMark('rebalance', `revokes ${formatAssignedPartitions(revoked)} and rejoins`);
       return;
     }
     await assignment.assign(assigned);
-    addMark('assigned', `generation ${session.generation}: ${partitionsText(assigned)}`);
+    addMark('assigned', `generation ${session.generation}: ${formatAssignedPartitions(assigned)}`);
   }
 
   get #heartbeatMs(): number {

@@ -2,7 +2,7 @@
 // towards it through heartbeats. Unlike in the classic protocol, there is no group-wide join phase.
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
-import { partitionsText } from './member-marks.ts';
+import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const rebalanceTimeoutMs = 5000;
@@ -17,7 +17,7 @@ type HeartbeatResult = {
   readonly assigned: readonly number[] | null;
 };
 
-export class ConsumerMembership implements GroupMembership {
+export class Kip848Membership implements GroupMembership {
   readonly #options: GroupMembershipOptions;
   #nextHeartbeatMs = 0;
 
@@ -51,7 +51,7 @@ export class ConsumerMembership implements GroupMembership {
     // partition until then.
     session.mustRejoin = true;
     await assignment.assign(assigned);
-    addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
+    addMark('assigned', `epoch ${session.generation}: ${formatAssignedPartitions(assigned)}`);
   }
 
   /**

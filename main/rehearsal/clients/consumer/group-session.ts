@@ -1,7 +1,7 @@
 // A member's id and generation, and how the coordinator's error codes change them.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
-import type { AddTimelineMark } from './member-marks.ts';
+import type { TimelineEventCallback } from './member-marks.ts';
 
 /** Signals that the member must rejoin its group. This is not a failure. */
 export class RejoinRequired extends Error {
@@ -17,11 +17,11 @@ export class GroupSession {
    * change its assignment.
    */
   mustRejoin = true;
-  readonly #addMark: AddTimelineMark;
+  readonly #addMark: TimelineEventCallback;
   readonly #onLost: () => void;
 
   /** `onLost` is called when the membership is lost and other members may already own the partitions. */
-  constructor(addMark: AddTimelineMark, onLost: () => void) {
+  constructor(addMark: TimelineEventCallback, onLost: () => void) {
     this.#addMark = addMark;
     this.#onLost = onLost;
   }

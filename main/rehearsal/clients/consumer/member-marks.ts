@@ -2,7 +2,7 @@
 
 import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 
-export type AddTimelineMark = (kind: ClientTimelineEvent['kind'], text: string) => void;
+export type TimelineEventCallback = (kind: ClientTimelineEvent['kind'], text: string) => void;
 
 /** Returns the error's message, or its code or name if the message is empty. */
 export function errorReason(error: unknown): string {
@@ -11,7 +11,7 @@ export function errorReason(error: unknown): string {
   return error.message !== '' ? error.message : String(code ?? error.name);
 }
 
-export function partitionsText(partitions: readonly number[]): string {
+export function formatAssignedPartitions(partitions: readonly number[]): string {
   if (partitions.length === 0) return 'no partitions';
   return `partition${partitions.length === 1 ? '' : 's'} ${partitions.join(', ')}`;
 }

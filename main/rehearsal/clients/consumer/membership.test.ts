@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { AssignmentState, type AssignmentStateOptions } from './assignment.ts';
 import { ClassicMembership } from './classic-membership.ts';
-import { ConsumerMembership } from './consumer-membership.ts';
+import { Kip848Membership } from './consumer-membership.ts';
 import { GroupSession } from './group-session.ts';
 import type { GroupMembershipOptions } from './membership.ts';
 
 type Request = { protocols: { metadata: Buffer }[]; assignments: { assignment: Buffer }[]; memberEpoch: number };
 
 /** Creates the only member of a group. Its mock coordinator sends the assignment only once. */
-function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership) {
+function memberOf(Protocol: typeof ClassicMembership | typeof Kip848Membership) {
   const broker = { knowsTopic: true, offsetFetchError: ErrorCode.NONE as number };
   const partitions = [{ partitionIndex: 0, committedOffset: 7, errorCode: ErrorCode.NONE }];
   const responses: Record<string, (request: Request) => object> = {
@@ -54,7 +54,7 @@ function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership
   return { broker, assignment, step: () => membership.step().catch(ignore) };
 }
 
-describe.each([ClassicMembership, ConsumerMembership])('$name', (Protocol) => {
+describe.each([ClassicMembership, Kip848Membership])('$name', (Protocol) => {
   test('a member starts reading its partitions even if the first OffsetFetch fails', async () => {
     const { broker, assignment, step } = memberOf(Protocol);
     broker.offsetFetchError = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;

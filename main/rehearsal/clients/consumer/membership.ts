@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { AssignmentState } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
-import type { AddTimelineMark } from './member-marks.ts';
+import type { TimelineEventCallback } from './member-marks.ts';
 
 export type GroupMembership = {
   /**
@@ -22,7 +22,7 @@ export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'rando
   readonly client: ClusterClient;
   readonly session: GroupSession;
   readonly assignment: AssignmentState;
-  readonly addMark: AddTimelineMark;
+  readonly addMark: TimelineEventCallback;
 };
 
 /**

@@ -8,7 +8,7 @@ import { readRecordNames } from '../read-back.ts';
 import type { AssignmentState } from './assignment.ts';
 import { sendDeadLetter } from './dead-letter.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
-import { errorReason, type AddTimelineMark } from './member-marks.ts';
+import { errorReason, type TimelineEventCallback } from './member-marks.ts';
 
 export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
   /** The client for fetches, which block in long polls. */
@@ -16,7 +16,7 @@ export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
   /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
   readonly assignment: AssignmentState;
-  readonly addMark: AddTimelineMark;
+  readonly addMark: TimelineEventCallback;
   /** Called on every poll. */
   readonly onPoll: () => void;
 };

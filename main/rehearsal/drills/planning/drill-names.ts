@@ -8,16 +8,16 @@ import { isValidMeasureName, measureNames } from '../measures.ts';
 import { parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type ReportProblem = (path: DrillValuePath, message: string) => void;
+export type DrillProblemReporter = (path: DrillValuePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
 export class DrillNameValidator {
   readonly #file: DrillFile;
-  readonly #problem: ReportProblem;
+  readonly #problem: DrillProblemReporter;
   readonly #aliases = new Set<string>();
 
-  constructor(file: DrillFile, problem: ReportProblem) {
+  constructor(file: DrillFile, problem: DrillProblemReporter) {
     this.#file = file;
     this.#problem = problem;
   }

@@ -1,12 +1,12 @@
 // Types and helpers shared by the functions that convert a drill file into a plan.
 
 import type { DrillFile } from '../drill-file.ts';
-import type { DrillNameValidator, ReportProblem } from './drill-names.ts';
+import type { DrillNameValidator, DrillProblemReporter } from './drill-names.ts';
 
 export type PlanningContext = {
   readonly file: DrillFile;
   readonly names: DrillNameValidator;
-  readonly problem: ReportProblem;
+  readonly problem: DrillProblemReporter;
 };
 
 export function stringifyConfigValues(

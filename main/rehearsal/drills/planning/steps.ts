@@ -3,7 +3,7 @@
 import { findFaultValidationError } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
 import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
-import type { DrillAction, LinkPeer, PlannedStep } from '../drill-plan.ts';
+import type { DrillAction, NetworkFaultPeer, PlannedStep } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { faultSteps, legacyFaultSteps, type FaultStep } from '../fault-steps.ts';
 import { describeStep } from '../step-text.ts';
@@ -83,7 +83,7 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   return action;
 }
 
-function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): LinkPeer | null {
+function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): NetworkFaultPeer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 

@@ -1,12 +1,12 @@
 // Converts the `wait` settings of a drill file into conditions with timeouts.
 
 import type { DrillValuePath, DrillFileWait } from '../drill-file.ts';
-import type { TimedWait, WaitCondition } from '../drill-plan.ts';
+import type { WaitWithTimeout, WaitCondition } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { defaultWaitTimeoutMs } from '../step-text.ts';
 import type { PlanningContext } from './planning.ts';
 
-export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): TimedWait | null {
+export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitWithTimeout | null {
   const given = Object.keys(wait).filter((key) => key !== 'within');
   if (given.length !== 1) {
     planning.problem(

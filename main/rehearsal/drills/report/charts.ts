@@ -1,8 +1,8 @@
 // Draws the SVG charts of the HTML report: the run's timeline, and line charts on the same time axis.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
-import { buildLaneLegend, markPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
-import { epochTones, type TimelineLane, type LaneTone } from '../../timeline/lane-types.ts';
+import { buildLaneLegend, timelineSymbolSvgPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
+import { epochTones, type TimelineLane, type TimelineColor } from '../../timeline/lane-types.ts';
 import type { RunChart, RunChartLine } from '../../timeline/run-charts.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
@@ -17,7 +17,7 @@ export function legendHtml(lanes: readonly TimelineLane[]): string {
     const sample =
       shape === 'bar'
         ? '<rect x="-6.5" y="-5" width="13" height="10" rx="2" fill-opacity=".25" stroke="currentColor"/>'
-        : `<path d="${markPaths[shape]}"/>`;
+        : `<path d="${timelineSymbolSvgPaths[shape]}"/>`;
     return `<span><svg width="14" height="14" viewBox="-7 -7 14 14" fill="currentColor" style="color:${colours[tone]}" aria-hidden="true">${sample}</svg>${words}</span>`;
   });
   return `<p class="legend">${entries.join('')}</p>`;
@@ -37,7 +37,7 @@ export function renderTimelineSvg(run: DrillRunRecord, lanes: readonly TimelineL
   return `<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="Timeline of the run">${lines.join('')}${rows.join('')}${axis(run, height)}</svg>`;
 }
 
-const colours: Readonly<Record<LaneTone, string>> = {
+const colours: Readonly<Record<TimelineColor, string>> = {
   accent: 'var(--accent)',
   ok: 'var(--ok)',
   degraded: 'var(--warn)',
@@ -60,7 +60,7 @@ function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number,
   });
   const marks = lane.marks.map(
     ({ atMs, shape, tone, text: what }) =>
-      `<path transform="translate(${x(atMs)} ${middle})" d="${markPaths[shape]}" fill="${colours[tone]}"><title>${text(what)}</title></path>`,
+      `<path transform="translate(${x(atMs)} ${middle})" d="${timelineSymbolSvgPaths[shape]}" fill="${colours[tone]}"><title>${text(what)}</title></path>`,
   );
   const markPositions = lane.marks.map(({ atMs }) => x(atMs));
   const labels = lane.spans.map(({ fromMs, toMs, label, tone }) => {

@@ -7,7 +7,7 @@ import { escapeMarkup as text } from '../../escape-markup.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
 import { extractCopierMetrics, measureLabel, measureText } from '../../timeline/measure-words.ts';
 import { buildRunCharts, chooseMainChart } from '../../timeline/run-charts.ts';
-import { buildRunLanes, laneInputFromRun } from '../../timeline/run-lanes.ts';
+import { buildRunLanes, timelineInputFromRun } from '../../timeline/run-lanes.ts';
 import { RunNarrator } from '../../timeline/run-narrator.ts';
 import { planDrill } from '../plan-drill.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
@@ -15,8 +15,8 @@ import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
 import { rehearsalCss, rehearsalHtml } from './rehearsal-report.ts';
-import { replayHtml, type ReportPlayer } from './replay.ts';
-import { detailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
+import { replayHtml, type ReportReplayScript } from './replay.ts';
+import { verdictDetailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
 import { runLogText } from './verdict-text.ts';
 
 const style = `
@@ -33,9 +33,9 @@ type Head = string | { readonly words: string };
 /** The maximum number of events in the summary. */
 const keyEventsMax = 24;
 
-export function renderHtmlReport(run: DrillRunRecord, player: ReportPlayer | null = null): string {
+export function renderHtmlReport(run: DrillRunRecord, player: ReportReplayScript | null = null): string {
   const { verdict } = run;
-  const lanes = buildRunLanes(laneInputFromRun(run));
+  const lanes = buildRunLanes(timelineInputFromRun(run));
   const charts = buildRunCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
   const mainKind = chooseMainChart(verdict, charts);
   const chartsHtml = (isMain: boolean): string =>
@@ -46,7 +46,7 @@ ${verdict?.rehearsal ? rehearsalHtml(verdict.rehearsal) : ''}
 ${replayHtml(run, player)}
 ${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
-${verdict === null ? '' : detailsHtml(verdict)}
+${verdict === null ? '' : verdictDetailsHtml(verdict)}
 ${aboutHtml(run)}
 ${keyEventsHtml(run)}
 <h2>Timeline</h2><div class="wide">${renderTimelineSvg(run, lanes)}</div>${legendHtml(lanes)}

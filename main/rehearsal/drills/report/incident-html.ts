@@ -9,14 +9,14 @@ import {
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { incidentLessonText } from '../../timeline/incident-lesson.ts';
 import { buildIncidentFigures, timeSinceFailureText } from '../../timeline/verdict-figures.ts';
-import { figuresHtml } from './verdict-html.ts';
+import { verdictFiguresHtml } from './verdict-html.ts';
 
 export const incidentCss = `
 .incident th,.incident td{text-align:left;vertical-align:top}.incident td:first-child{white-space:nowrap}.incident code{font-size:12px;overflow-wrap:anywhere}`;
 
 export function incidentHtml(report: IncidentReport): string {
   const lesson = incidentLessonText(report);
-  return `<h2>The incident</h2>${figuresHtml(buildIncidentFigures(report))}
+  return `<h2>The incident</h2>${verdictFiguresHtml(buildIncidentFigures(report))}
 ${lesson === null ? '' : `<p class="story"><b>${text(lesson)}</b></p>`}
 <p class="story"><b>Cause</b> ${text(report.why)}</p><p class="story"><b>Fix</b> ${text(report.cure)}</p>
 ${actionsHtml(report)}${signsHtml(report)}`;

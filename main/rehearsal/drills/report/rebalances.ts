@@ -15,7 +15,7 @@ import { simplifyRebalanceReason } from '../../timeline/run-narrator.ts';
 import {
   buildGroupHistory,
   longestUnownedMs,
-  type MemberLane,
+  type MemberOwnershipHistory,
   movedPartitionCount,
   type Rebalance,
 } from '../../timeline/rebalances.ts';
@@ -63,7 +63,12 @@ function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): 
 }
 
 /** Renders one rebalance. The result begins inside an `<h3>` element, which the caller must have opened. */
-function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], startMs: number, endMs: number): string {
+function rebalanceHtml(
+  rebalance: Rebalance,
+  lanes: readonly MemberOwnershipHistory[],
+  startMs: number,
+  endMs: number,
+): string {
   const picture = layOutRebalanceDiagram(rebalance, lanes, endMs);
   const axis = diagramTimeAxis(picture, rebalance.wallMs);
   const { generation, kind, reason, released, tookMs, wallMs } = rebalance;

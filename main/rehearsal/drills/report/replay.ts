@@ -1,22 +1,22 @@
 // Embeds a run in an HTML report, together with the script that replays it as an animation of the cluster. That script
 // is the only one in the report.
 
-import { type DrillRunRecord, isWaitStep, type ReplayRecord } from '../../../contract/drill-views.ts';
+import { type DrillRunRecord, isWaitStep, type DrillReplayData } from '../../../contract/drill-views.ts';
 import type { ClusterDelta } from '../../../contract/views.ts';
 import type { Disk } from '../../../runtime/runtime.ts';
 
-export type ReportPlayer = { readonly script: string; readonly sha256: string };
+export type ReportReplayScript = { readonly script: string; readonly sha256: string };
 
 /**
  * Reads the replay script, which the build puts next to the drill files. Returns null when running from source without
  * a build.
  */
-export function readReportPlayer(disk: Disk, catalogDirectory: string): ReportPlayer | null {
+export function readReportReplayScript(disk: Disk, catalogDirectory: string): ReportReplayScript | null {
   const path = `${catalogDirectory}/report-player.json`;
-  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportPlayer) : null;
+  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportReplayScript) : null;
 }
 
-export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): string {
+export function replayHtml(run: DrillRunRecord, player: ReportReplayScript | null): string {
   if (player === null || run.topics.length === 0) return '';
   const firstAction = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
   const startMs = Math.floor(firstAction?.startMs ?? 0);
@@ -30,7 +30,7 @@ export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): st
  * Reduces a run to the data that the replay needs. Reports get shared, so this removes private details such as
  * addresses, paths, and the user's own topics and groups.
  */
-function toReplayRecord(run: DrillRunRecord): ReplayRecord {
+function toReplayRecord(run: DrillRunRecord): DrillReplayData {
   const { topics, snapshot } = run;
   const isOwn = ({ topic }: { readonly topic: string }): boolean => topics.includes(topic);
   const groupIds = new Set(

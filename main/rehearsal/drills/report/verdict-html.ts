@@ -4,7 +4,7 @@ import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { findLongestElectionOutage, layOutElectionPhases } from '../../timeline/election-phases.ts';
 import { formatDuration } from '../../timeline/format.ts';
-import { buildLedgerBars, ledgerChartTitle } from '../../timeline/ledger-bars.ts';
+import { buildRecordOutcomeBars, ledgerChartTitle } from '../../timeline/ledger-bars.ts';
 import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
 import { chooseNextStep } from '../../timeline/next-step.ts';
 import { buildVerdictFigures, type VerdictFigure } from '../../timeline/verdict-figures.ts';
@@ -33,7 +33,7 @@ export function headlineHtml(verdict: DrillVerdict): string {
 }
 
 export function ledgerChartHtml(verdict: DrillVerdict): string {
-  const rows = buildLedgerBars(verdict).map(({ label, parts }) => {
+  const rows = buildRecordOutcomeBars(verdict).map(({ label, parts }) => {
     const bars = parts.map(
       ({ tone, share }) => `<i class="is-${tone}" style="width:${(share * 100).toFixed(2)}%"></i>`,
     );
@@ -43,7 +43,7 @@ export function ledgerChartHtml(verdict: DrillVerdict): string {
   return `<p class="legend"><b>${ledgerChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-export function figuresHtml(figures: readonly VerdictFigure[]): string {
+export function verdictFiguresHtml(figures: readonly VerdictFigure[]): string {
   const tiles = figures.map(
     ({ label, value, tip = '', tone = 'muted' }) =>
       `<div title="${text(tip)}"><dt>${text(label)}</dt><dd class="is-${tone}">${text(value)}</dd></div>`,
@@ -51,9 +51,9 @@ export function figuresHtml(figures: readonly VerdictFigure[]): string {
   return `<dl class="tiles">${tiles.join('')}</dl>`;
 }
 
-export function detailsHtml(verdict: DrillVerdict): string {
+export function verdictDetailsHtml(verdict: DrillVerdict): string {
   const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
-  return `<h2>Results</h2>${figuresHtml(buildVerdictFigures(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
+  return `<h2>Results</h2>${verdictFiguresHtml(buildVerdictFigures(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
 }
 
 function phasesHtml(verdict: DrillVerdict): string {

@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../contract/views.ts';
 import type { JournalEvent } from '../../../core/journal.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 
-export type ShortTimeoutsInput = {
+export type ShortenedTimeoutsInput = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
   /** The profile of the cluster that the drill ran on. */
   readonly profile: ClusterView['profile'];
@@ -23,7 +23,7 @@ const defaultsMs = {
   'group.consumer.session.timeout.ms': 45_000,
 } as const;
 
-export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsInput): readonly ShortenedTimeout[] {
+export function findShortenedTimeouts({ plan, profile, events }: ShortenedTimeoutsInput): readonly ShortenedTimeout[] {
   const found = new Set<keyof typeof defaultsMs>();
   if (profile === 'laptop') {
     const fenced = new Set<number>();

@@ -3,7 +3,7 @@
 
 import type { Ledger, LedgerOutcome, LedgerRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
-import type { CopierLoad } from '../../clients/copier-load.ts';
+import type { CopierWorkload } from '../../clients/copier-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 
 /** Maps `producer#number` to all the offsets at which that record is stored in the log. */
@@ -37,7 +37,7 @@ export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord
 /** Returns the ledgers of all producers, followed by those of all copiers. */
 export function buildLedgers(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
-  copiers: Iterable<Pick<CopierLoad, 'plan' | 'copiesByInput'>>,
+  copiers: Iterable<Pick<CopierWorkload, 'plan' | 'copiesByInput'>>,
   evidence: LedgerEvidence,
 ): readonly Ledger[] {
   const sent = [...producers].map((producer) => producerLedger(producer, evidence));
@@ -84,7 +84,7 @@ function producerLedger(
  * Builds the ledger of a copier. The copier has committed all of its input by the end of the run, so an input record
  * that is missing from its output counts as lost.
  */
-function copierLedger({ plan, copiesByInput }: Pick<CopierLoad, 'plan' | 'copiesByInput'>, prefix: string): Ledger {
+function copierLedger({ plan, copiesByInput }: Pick<CopierWorkload, 'plan' | 'copiesByInput'>, prefix: string): Ledger {
   const entries = new LedgerBuilder(plan.name);
   for (const { partition, offset, copies } of copiesByInput) {
     entries.add(bucketOf(copies.length, true), true, (bucket) => ({

@@ -3,7 +3,7 @@
 
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
-import type { GroupLoad } from '../../clients/group-load.ts';
+import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import { summarizeLinkLoads } from '../../timeline/link-load.ts';
@@ -115,7 +115,7 @@ function hottestShare(sentRecords: readonly SentRecord[]): number | null {
 
 function ofGroup(
   verdict: GroupVerdict,
-  group: GroupLoad | undefined,
+  group: ConsumerGroupWorkload | undefined,
   { clients, logs, prefix }: RunEvidence,
 ): DrillMetrics {
   const { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs } = verdict;

@@ -55,14 +55,14 @@ export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): b
  * A key as the producer sends it. For a composite key such as `shoes|3`, `of` is the original key `shoes`. Otherwise
  * `of` equals the key.
  */
-export type SentKey = HashedKey & { readonly of: string };
+export type ProducedRecordKey = HashedKey & { readonly of: string };
 
 export function expandCompositeKeys(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
   { keying }: KeyLabLayout,
-): readonly SentKey[] {
-  return keys.flatMap((key): SentKey | SentKey[] => {
+): readonly ProducedRecordKey[] {
+  return keys.flatMap((key): ProducedRecordKey | ProducedRecordKey[] => {
     const { key: of, share } = key;
     if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {

@@ -3,8 +3,8 @@
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
-import { connectLogicalTypeOf, variableDecimalName } from '../../schemas/avro/logical-types.ts';
-import { SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
+import { connectLogicalTypeOf, variableScaleDecimalTypeName } from '../../schemas/avro/logical-types.ts';
+import { SchemaDecodeError, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { decodeBase64 } from '../../../core/bytes.ts';
 import { decodeTwosComplement } from '../../schemas/decimals.ts';
 import { DecimalValue } from '../../schemas/typed-values.ts';
@@ -21,7 +21,7 @@ const avroKinds: ReadonlyMap<Json | undefined, string> = new Map([
  */
 export function readConnectJson(envelope: Json): unknown {
   if (!isObject(envelope) || !envelope.has('schema') || !envelope.has('payload')) {
-    throw new SchemaProblem('not Kafka Connect’s JSON: "schema" or "payload" is missing');
+    throw new SchemaDecodeError('not Kafka Connect’s JSON: "schema" or "payload" is missing');
   }
   return jsonToDecodedValue(envelope.get('payload') ?? null, envelope.get('schema'));
 }
@@ -49,7 +49,7 @@ export function jsonToDecodedValue(json: Json, schema?: Json): unknown {
  * logical type or the JSON does not match it.
  */
 function typedValue(json: Json, schema: JsonObject): unknown {
-  if (schema.get('name') === variableDecimalName && isObject(json)) {
+  if (schema.get('name') === variableScaleDecimalTypeName && isObject(json)) {
     const scale = json.get('scale');
     return scale instanceof JsonNumber ? decimalOfBase64(json.get('value'), Number(scale.text)) : null;
   }

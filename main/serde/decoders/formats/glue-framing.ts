@@ -4,7 +4,7 @@
 import { Unzlib } from 'fflate';
 import { formatUuid } from '../../../core/bytes.ts';
 import { errorMessage } from '../../../core/error-message.ts';
-import { SchemaProblem } from '../../schemas/byte-reader.ts';
+import { SchemaDecodeError } from '../../schemas/byte-reader.ts';
 import { ByteWriter } from '../../schemas/byte-writer.ts';
 import type { ProtoMessageTypes } from '../../schemas/protobuf/message-types.ts';
 
@@ -39,7 +39,7 @@ function inflate(compressed: Uint8Array): Uint8Array {
       if (out.length > payloadBytesMax) throw new Error(`it has more than ${payloadBytesMax / 1024 / 1024} MB`);
     }
   } catch (error) {
-    throw new SchemaProblem(`the AWS Glue payload can’t be decompressed: ${errorMessage(error)}`, { cause: error });
+    throw new SchemaDecodeError(`the AWS Glue payload can’t be decompressed: ${errorMessage(error)}`, { cause: error });
   }
   return out.written();
 }

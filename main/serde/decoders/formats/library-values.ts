@@ -1,7 +1,7 @@
 // Converts the output of the MessagePack and CBOR libraries to the value types that Highwater's decoders use. Pure.
 
 import { errorMessage } from '../../../core/error-message.ts';
-import { formatPrefixedHex, SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
+import { formatPrefixedHex, SchemaDecodeError, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
 import { printDecodedValue } from '../../schemas/value-json.ts';
 
@@ -35,7 +35,7 @@ export function decodeWithLibrary(
   try {
     return convert(read(), 0);
   } catch (error) {
-    throw new SchemaProblem(`not ${format}: ${errorMessage(error).replace(/^CBOR decode error: /, '')}`, {
+    throw new SchemaDecodeError(`not ${format}: ${errorMessage(error).replace(/^CBOR decode error: /, '')}`, {
       cause: error,
     });
   }

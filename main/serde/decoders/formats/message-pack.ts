@@ -1,7 +1,7 @@
 // Decodes MessagePack. Pure.
 
 import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions } from '@msgpack/msgpack';
-import { SchemaProblem } from '../../schemas/byte-reader.ts';
+import { SchemaDecodeError } from '../../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
 import { decodeWithLibrary } from './library-values.ts';
@@ -13,7 +13,7 @@ const options: DecoderOptions = {
 
 /** Decodes one MessagePack value. Throws SchemaProblem if the bytes are invalid. */
 export function readMessagePack(bytes: Uint8Array): unknown {
-  if (!isMessagePack(bytes)) throw new SchemaProblem('not MessagePack: the bytes are not exactly one value');
+  if (!isMessagePack(bytes)) throw new SchemaDecodeError('not MessagePack: the bytes are not exactly one value');
   // The library returns plain objects, which would reorder numeric keys and merge 1 with "1". Each key is therefore
   // replaced by a unique property name that holds its index in `keys`.
   const keys: unknown[] = [];

@@ -3,9 +3,9 @@
 // JSON, such as a string and an enum. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
-import { SchemaProblem } from '../byte-reader.ts';
+import { SchemaDecodeError } from '../byte-reader.ts';
 import { printDecodedValue } from '../value-json.ts';
-import { ValueProblem } from '../value-problem.ts';
+import { SchemaValueError } from '../value-problem.ts';
 import { createAvroReader } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
@@ -24,7 +24,7 @@ export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) =
     try {
       return printDecodedValue(named(write(parseJson(json)), 0)) === value;
     } catch (error) {
-      if (error instanceof ValueProblem) return false;
+      if (error instanceof SchemaValueError) return false;
       throw error;
     }
   };
@@ -33,7 +33,7 @@ export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) =
       const [withoutNames, withNames] = [printDecodedValue(plain(bytes, 0)), printDecodedValue(named(bytes, 0))];
       return withoutNames === withNames || isWrittenAs(withoutNames, withNames) ? withoutNames : withNames;
     } catch (error) {
-      if (error instanceof SchemaProblem) return null;
+      if (error instanceof SchemaDecodeError) return null;
       throw error;
     }
   };

@@ -6,8 +6,14 @@ import { ByteReader, toNumberIfSafe, formatPrefixedHex } from '../byte-reader.ts
 import { formatDecimal, decodeTwosComplement } from '../decimals.ts';
 import { formatEpochNanoseconds } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
-import { fullName, type AvroType, type EnumType, type FixedType, type AvroPrimitiveType } from './avro-types.ts';
-import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
+import {
+  fullName,
+  type AvroType,
+  type AvroEnumType,
+  type AvroFixedType,
+  type AvroPrimitiveType,
+} from './avro-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';
 
 type Read = (reader: ByteReader) => unknown;
@@ -99,7 +105,7 @@ class Compiler {
       case 'reference':
         return type.target === null ? primitives.null : this.compile(type.target);
       case 'record': {
-        if (isVariableDecimal(type)) return readVariableDecimal;
+        if (isVariableScaleDecimal(type)) return readVariableDecimal;
         const known = this.#records.get(type);
         if (known !== undefined) return (reader) => (known.read ?? primitives.null)(reader);
         const entry: { read: Read | null } = { read: null };
@@ -148,14 +154,14 @@ function readVariableDecimal(reader: ByteReader): unknown {
   );
 }
 
-function enumReader({ name, symbols }: EnumType): Read {
+function enumReader({ name, symbols }: AvroEnumType): Read {
   return (reader) => {
     const index = Number(reader.long('an enum'));
     return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, but the index is ${index}`);
   };
 }
 
-function fixedReader(type: FixedType): Read {
+function fixedReader(type: AvroFixedType): Read {
   const { size } = type;
   const name = fullName(type.name);
   const logical = logicalTypeOf(type);

@@ -17,7 +17,7 @@ export type AvroCollectionType = {
   readonly properties: AvroProperties;
 };
 export type AvroUnionType = { readonly kind: 'union'; readonly branches: readonly AvroType[] };
-export type NamedAvroType = RecordType | EnumType | FixedType;
+export type NamedAvroType = AvroRecordType | AvroEnumType | AvroFixedType;
 /** A reference to a named type that is defined elsewhere, possibly an enclosing type. */
 export type AvroTypeReference = { readonly kind: 'reference'; target: NamedAvroType | null };
 
@@ -27,17 +27,17 @@ type NamedParts = {
   readonly aliases: readonly AvroName[];
   readonly properties: AvroProperties;
 };
-export type RecordType = NamedParts & {
+export type AvroRecordType = NamedParts & {
   readonly kind: 'record';
   readonly isError: boolean;
   readonly fields: readonly AvroField[];
 };
-export type EnumType = NamedParts & {
+export type AvroEnumType = NamedParts & {
   readonly kind: 'enum';
   readonly symbols: readonly string[];
   readonly default: string | null;
 };
-export type FixedType = NamedParts & { readonly kind: 'fixed'; readonly size: number };
+export type AvroFixedType = NamedParts & { readonly kind: 'fixed'; readonly size: number };
 
 export type AvroField = {
   readonly name: string;

@@ -13,17 +13,23 @@ import {
   rescaleDecimal,
 } from '../decimals.ts';
 import { rejectOnStackOverflow } from '../invalid-schema.ts';
-import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
-import { formatValuePreview, PathTracker, ValueProblem, type ValuePath, numberOrStringText } from '../value-problem.ts';
+import { nanosecondsPerDay, parseDateTime, parseTimeOfDay } from '../date-times.ts';
+import {
+  formatValuePreview,
+  PathTracker,
+  SchemaValueError,
+  type ValuePath,
+  numberOrStringText,
+} from '../value-problem.ts';
 import {
   fullName,
   resolveType,
   type AvroType,
-  type FixedType,
+  type AvroFixedType,
   type AvroPrimitiveType,
-  type RecordType,
+  type AvroRecordType,
 } from './avro-types.ts';
-import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 /**
@@ -42,7 +48,7 @@ export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<Ar
  * Thrown when a value matches several record types of a union equally well. Consumers treat each record type as a
  * different event, so the encoder does not guess.
  */
-class AmbiguousBranch extends ValueProblem {
+class AmbiguousBranch extends SchemaValueError {
   constructor(path: ValuePath, names: readonly string[]) {
     const listed = names.length > 3 ? `${names.length} types` : names.join(' and ');
     super(path, `the value fits ${listed}. Name the intended type: {"${names[0]}": {…}}`);
@@ -62,7 +68,7 @@ class AvroWriter {
     const resolved = resolveType(type);
     switch (resolved.kind) {
       case 'record':
-        return isVariableDecimal(resolved) && !isObject(value)
+        return isVariableScaleDecimal(resolved) && !isObject(value)
           ? this.#variableDecimal(value)
           : this.#record(resolved, value);
       case 'union':
@@ -96,7 +102,7 @@ class AvroWriter {
     return this.#tracker.fail(`${wanted} is needed, not ${formatValuePreview(value)}`);
   }
 
-  #record({ name, fields }: RecordType, value: Json): void {
+  #record({ name, fields }: AvroRecordType, value: Json): void {
     if (!isObject(value)) return this.#fail(`an object with the fields of ${name.name}`, value);
     const unknownField = [...value.keys()].find((key) => !fields.some((field) => field.name === key));
     if (unknownField !== undefined) {
@@ -131,7 +137,7 @@ class AvroWriter {
   #union(branches: readonly AvroType[], value: Json): void {
     const start = this.out.length;
     const candidates = candidateBranches(branches, value);
-    const problems: ValueProblem[] = [];
+    const problems: SchemaValueError[] = [];
     const written = new Map<number, Uint8Array>();
     for (const [position, index] of candidates.entries()) {
       const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
@@ -185,7 +191,7 @@ class AvroWriter {
     this.out.bytes(bytes);
   }
 
-  #fixed(type: FixedType, value: Json): void {
+  #fixed(type: AvroFixedType, value: Json): void {
     const { size } = type;
     const logical = this.#isDefault ? null : logicalTypeOf(type);
     if (logical?.kind === 'decimal') {
@@ -281,7 +287,7 @@ class AvroWriter {
 }
 
 const unitNames: ReadonlyMap<bigint, string> = new Map([
-  [dayNanoseconds, 'days'],
+  [nanosecondsPerDay, 'days'],
   [1_000_000n, 'milliseconds'],
   [1000n, 'microseconds'],
 ]);

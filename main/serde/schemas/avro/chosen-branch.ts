@@ -2,7 +2,7 @@
 // JSON that selects a given branch. Pure.
 
 import type { Json } from '../../json/json-tree.ts';
-import { ValueProblem } from '../value-problem.ts';
+import { SchemaValueError } from '../value-problem.ts';
 import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
@@ -50,7 +50,7 @@ function canWrite(branch: AvroType | undefined, value: Json): boolean {
     createAvroWriter(branch)(value);
     return true;
   } catch (error) {
-    if (error instanceof ValueProblem) return false;
+    if (error instanceof SchemaValueError) return false;
     throw error;
   }
 }

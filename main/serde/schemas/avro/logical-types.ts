@@ -2,7 +2,7 @@
 // is ignored. Pure.
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
-import { dayNanoseconds } from '../date-times.ts';
+import { nanosecondsPerDay } from '../date-times.ts';
 import { fullName, type AvroType, type AvroProperties } from './avro-types.ts';
 
 export type LogicalType =
@@ -19,7 +19,7 @@ const timestamp = (unitNanoseconds: bigint, isLocal: boolean): LogicalType => ({
 });
 
 const avroTemporalTypes: Readonly<Record<string, LogicalType>> = {
-  'int date': { kind: 'date', unitNanoseconds: dayNanoseconds },
+  'int date': { kind: 'date', unitNanoseconds: nanosecondsPerDay },
   'int time-millis': { kind: 'time', unitNanoseconds: milli },
   'long time-micros': { kind: 'time', unitNanoseconds: micro },
   'long timestamp-millis': timestamp(milli, false),
@@ -35,10 +35,10 @@ const avroTemporalTypes: Readonly<Record<string, LogicalType>> = {
  * timestamps are local times, because it writes columns with a time zone as ISO 8601 strings.
  */
 const connectTemporalTypes: Readonly<Record<string, LogicalType>> = {
-  'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
+  'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: nanosecondsPerDay },
   'int org.apache.kafka.connect.data.Time': { kind: 'time', unitNanoseconds: milli },
   'long org.apache.kafka.connect.data.Timestamp': timestamp(milli, false),
-  'int io.debezium.time.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
+  'int io.debezium.time.Date': { kind: 'date', unitNanoseconds: nanosecondsPerDay },
   'int io.debezium.time.Time': { kind: 'time', unitNanoseconds: milli },
   'long io.debezium.time.MicroTime': { kind: 'time', unitNanoseconds: micro },
   'long io.debezium.time.NanoTime': { kind: 'time', unitNanoseconds: nano },
@@ -47,11 +47,11 @@ const connectTemporalTypes: Readonly<Record<string, LogicalType>> = {
   'long io.debezium.time.NanoTimestamp': timestamp(nano, true),
 };
 
-export const variableDecimalName = 'io.debezium.data.VariableScaleDecimal';
+export const variableScaleDecimalTypeName = 'io.debezium.data.VariableScaleDecimal';
 
 /** Whether the type is Debezium's record for a decimal that carries its own scale. */
-export function isVariableDecimal(type: AvroType): boolean {
-  if (type.kind !== 'record' || fullName(type.name) !== variableDecimalName) return false;
+export function isVariableScaleDecimal(type: AvroType): boolean {
+  if (type.kind !== 'record' || fullName(type.name) !== variableScaleDecimalTypeName) return false;
   return type.fields.map((field) => `${field.name} ${field.type.kind}`).join() === 'scale int,value bytes';
 }
 

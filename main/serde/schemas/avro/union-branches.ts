@@ -3,7 +3,7 @@
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { fullName, resolveType, type AvroType } from './avro-types.ts';
-import { isVariableDecimal, logicalTypeOf } from './logical-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf } from './logical-types.ts';
 
 /** Returns the indexes of the branches that could hold the value, most likely first. */
 export function candidateBranches(branches: readonly AvroType[], value: Json): readonly number[] {
@@ -58,7 +58,7 @@ export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[
 
 function jsonKindOf(branch: AvroType): string {
   const resolved = resolveType(branch);
-  return logicalTypeOf(resolved) === null && !isVariableDecimal(resolved)
+  return logicalTypeOf(resolved) === null && !isVariableScaleDecimal(resolved)
     ? (jsonKinds.get(resolved.kind) ?? 'text')
     : 'text';
 }
@@ -98,12 +98,12 @@ function rankOf(branch: AvroType, value: Json): number | null {
   if (typeof value === 'string') {
     if (resolved.kind === 'enum') return resolved.symbols.includes(value) ? 0 : null;
     if (resolved.kind === 'string') return 1;
-    if (logical !== null || isVariableDecimal(resolved)) return 2;
+    if (logical !== null || isVariableScaleDecimal(resolved)) return 2;
     return ranksOfText.get(resolved.kind) ?? null;
   }
   if (value instanceof JsonNumber) {
     const isInteger = /^-?\d+$/.test(value.text);
-    if (logical !== null || isVariableDecimal(resolved)) return 6;
+    if (logical !== null || isVariableScaleDecimal(resolved)) return 6;
     return (isInteger ? ranksOfInteger : ranksOfFraction).get(resolved.kind) ?? null;
   }
   if (isObject(value)) return resolved.kind === 'record' ? 0 : resolved.kind === 'map' ? 1 : null;

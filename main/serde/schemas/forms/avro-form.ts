@@ -2,18 +2,18 @@
 
 import { printJson } from '../../json/json-tree.ts';
 import { resolveType, type AvroType, type AvroField, type AvroPrimitiveType } from '../avro/avro-types.ts';
-import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
+import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
 import { findUnionBranchForValue, wrapInBranchNameIfNeeded } from '../avro/chosen-branch.ts';
 import { branchName } from '../avro/union-branches.ts';
-import type { FormField, FormType } from './form-type.ts';
+import type { FormField, ValueFormDescription } from './form-type.ts';
 
-export function buildAvroForm(type: AvroType): FormType {
+export function buildAvroForm(type: AvroType): ValueFormDescription {
   const resolved = resolveType(type);
   const logical = logicalTypeOf(resolved);
   const logicalDescription = logical && describeLogicalType(logical);
   switch (resolved.kind) {
     case 'record':
-      if (isVariableDecimal(resolved)) return { kind: 'text', words: 'decimal' };
+      if (isVariableScaleDecimal(resolved)) return { kind: 'text', words: 'decimal' };
       return { kind: 'record', words: resolved.name.name, fields: () => resolved.fields.map(fieldOf) };
     case 'array':
       return { kind: 'list', words: 'list', items: () => buildAvroForm(resolved.items) };
@@ -43,7 +43,7 @@ const kinds = {
   float: 'number',
   double: 'number',
   bytes: 'text',
-} as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, FormType['kind']>>;
+} as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, ValueFormDescription['kind']>>;
 
 function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
   const resolved = resolveType(type);
@@ -53,7 +53,7 @@ function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
   return { name, type: buildAvroForm(type), doc, absent };
 }
 
-function unionForm(branches: readonly AvroType[]): FormType {
+function unionForm(branches: readonly AvroType[]): ValueFormDescription {
   return {
     kind: 'choice',
     words: branches.map(branchName).join(' or '),

@@ -3,9 +3,9 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 
-export type FormType = { readonly words: string } & (
+export type ValueFormDescription = { readonly words: string } & (
   | RecordForm
-  | { readonly kind: 'list' | 'map'; readonly items: () => FormType }
+  | { readonly kind: 'list' | 'map'; readonly items: () => ValueFormDescription }
   | ChoiceForm
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
@@ -26,7 +26,7 @@ export type FormField = {
   readonly name: string;
   /** Another name that the encoder accepts for this field, such as its Protobuf JSON name. */
   readonly alias?: string;
-  readonly type: FormType;
+  readonly type: ValueFormDescription;
   readonly doc: string | null;
   /**
    * The label that explains what happens if the field is omitted, such as "default 5" or "not set". Null if the field
@@ -40,7 +40,7 @@ export type FormField = {
 /** A choice between several types, such as a union. */
 export type ChoiceForm = {
   readonly kind: 'choice';
-  readonly options: () => readonly FormType[];
+  readonly options: () => readonly ValueFormDescription[];
   /**
    * Finds the option that a value belongs to. Returns the option's index and the value without any Avro branch name
    * around it, or null if no option matches.
@@ -55,7 +55,7 @@ export type ChosenOption = { readonly index: number; readonly value: Json };
  * Whether the input for this type needs a wide layout. That is the case if the type contains a record or is deeply
  * nested.
  */
-export function needsWideLayout(type: FormType, depth = 0): boolean {
+export function needsWideLayout(type: ValueFormDescription, depth = 0): boolean {
   if (type.kind === 'record' || depth > wideLayoutDepthMax) return true;
   if (type.kind === 'list' || type.kind === 'map') return needsWideLayout(type.items(), depth + 1);
   return type.kind === 'choice' && type.options().some((option) => needsWideLayout(option, depth + 1));
@@ -68,7 +68,7 @@ const wideLayoutDepthMax = 3;
  * Returns the value that an empty form starts with, such as an empty string or list. In a record, only required fields
  * that need no user input are filled in, such as lists and nested records.
  */
-export function initialFormValue(type: FormType, depth = 0): Json {
+export function initialFormValue(type: ValueFormDescription, depth = 0): Json {
   switch (type.kind) {
     case 'record': {
       const blank = new Map<string, Json>();
@@ -113,7 +113,7 @@ const initialValueDepthMax = 5;
  * Whether a value of this type can be created without user input. A record, list or map can start empty, and an enum
  * with one symbol has only one value.
  */
-function needsNoInput(type: FormType): boolean {
+function needsNoInput(type: ValueFormDescription): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';
 }
@@ -167,7 +167,7 @@ export function withFieldValue(
  * Whether a value could belong to this type. The check is loose, because the user may not have finished entering the
  * value.
  */
-export function mayMatchType(type: FormType, value: Json): boolean {
+export function mayMatchType(type: ValueFormDescription, value: Json): boolean {
   switch (type.kind) {
     case 'record':
       return (

@@ -1,23 +1,23 @@
 // Builds the input form description for a Protobuf message. Pure.
 
 import { findConnectTextConverter } from '../protobuf/connect-types.ts';
-import type { MessageField, MessageType, ScalarName, ValueType } from '../protobuf/message-types.ts';
+import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../protobuf/proto-reader.ts';
-import type { FormField, FormType } from './form-type.ts';
+import type { FormField, ValueFormDescription } from './form-type.ts';
 
-export function buildProtobufForm(type: MessageType): FormType {
+export function buildProtobufForm(type: MessageType): ValueFormDescription {
   const wrapped = scalarOfWrapperType(type.fullName);
   if (wrapped !== null) return scalarForm(wrapped);
   return wellKnown.get(type.fullName) ?? messageForm(type);
 }
 
-function messageForm({ fullName, fields }: MessageType): FormType {
+function messageForm({ fullName, fields }: MessageType): ValueFormDescription {
   const words = fullName.slice(fullName.lastIndexOf('.') + 1);
   return { kind: 'record', words, fields: () => Array.from(fields.values(), fieldOf) };
 }
 
-const any: FormType = { kind: 'any', words: 'any JSON' };
-const wellKnown: ReadonlyMap<string, FormType> = new Map<string, FormType>([
+const any: ValueFormDescription = { kind: 'any', words: 'any JSON' };
+const wellKnown: ReadonlyMap<string, ValueFormDescription> = new Map<string, ValueFormDescription>([
   ['google.protobuf.Timestamp', { kind: 'text', words: 'time, like 2026-01-31T12:30:00Z' }],
   ['google.protobuf.Duration', { kind: 'text', words: 'duration, like 1.5s' }],
   ['google.protobuf.FieldMask', { kind: 'text', words: 'comma-separated field names' }],
@@ -30,7 +30,7 @@ const wellKnown: ReadonlyMap<string, FormType> = new Map<string, FormType>([
 function fieldOf(field: MessageField): FormField {
   const { name, jsonName, type, mapKey, isRepeated, isRequired, hasPresence, oneof } = field;
   const one = valueForm(type);
-  const form: FormType =
+  const form: ValueFormDescription =
     mapKey !== null
       ? { kind: 'map', words: `map by ${mapKey}`, items: () => one }
       : isRepeated
@@ -46,7 +46,7 @@ function fieldOf(field: MessageField): FormField {
   return { name, ...(jsonName === name ? {} : { alias: jsonName }), type: form, doc: null, absent, oneof };
 }
 
-function valueForm(type: ValueType): FormType {
+function valueForm(type: ProtoFieldValueType): ValueFormDescription {
   switch (type.kind) {
     case 'message': {
       const connect = findConnectTextConverter(type);
@@ -63,7 +63,7 @@ function valueForm(type: ValueType): FormType {
   }
 }
 
-function scalarForm(name: ScalarName): FormType {
+function scalarForm(name: ScalarName): ValueFormDescription {
   if (name === 'bool') return { kind: 'truth', words: 'bool' };
   if (name === 'string') return { kind: 'text', words: 'string', isFree: true };
   if (name === 'bytes') return { kind: 'text', words: 'bytes in Base64, or as 0x and hex digits' };
@@ -71,7 +71,7 @@ function scalarForm(name: ScalarName): FormType {
 }
 
 /** Describes the default value that consumers see for an unset field. */
-function describeDefault(type: ValueType): string {
+function describeDefault(type: ProtoFieldValueType): string {
   if (type.kind === 'enum') return type.names.get(0) ?? '0';
   if (type.kind === 'message') return 'not set';
   return type.name === 'bool' ? 'false' : type.name === 'string' || type.name === 'bytes' ? 'empty' : '0';

@@ -3,7 +3,12 @@
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { JsonSchemaRefResolver, locateSubschema, type JsonLocation, type JsonReference } from './json-documents.ts';
+import {
+  JsonSchemaRefResolver,
+  locateSubschema,
+  type JsonSchemaLocation,
+  type ReferencedJsonSchema,
+} from './json-documents.ts';
 
 /** Keywords whose value is a schema or a list of schemas. */
 const schemaKeywords: ReadonlySet<string> = new Set([
@@ -34,14 +39,14 @@ const referenceKeywords: ReadonlySet<string> = new Set(['$ref', '$recursiveRef',
  * Bundles a schema and its references into one document. A `$ref` that cannot be resolved is left unchanged. It causes
  * an error only when a value is validated against it.
  */
-export function bundleJsonSchema(document: Json, references: readonly JsonReference[]): Json {
+export function bundleJsonSchema(document: Json, references: readonly ReferencedJsonSchema[]): Json {
   return new Bundler(new JsonSchemaRefResolver(document, references)).bundle();
 }
 
 class Bundler {
   readonly #documents: JsonSchemaRefResolver;
   /** The schemas that are referred to, with their names in `$defs`. */
-  readonly #targets = new Map<Json, { readonly name: string; readonly location: JsonLocation }>();
+  readonly #targets = new Map<Json, { readonly name: string; readonly location: JsonSchemaLocation }>();
 
   constructor(documents: JsonSchemaRefResolver) {
     this.#documents = documents;
@@ -61,7 +66,7 @@ class Bundler {
    * Copies a subschema and rewrites its references to point into the bundle. `outer` is the location of its parent.
    * `start` is the location of the main or referenced schema that is being copied.
    */
-  #copy(json: Json, outer: JsonLocation, start: JsonLocation): Json {
+  #copy(json: Json, outer: JsonSchemaLocation, start: JsonSchemaLocation): Json {
     if (isArray(json)) return json.map((each) => this.#copy(each, outer, start));
     if (!isObject(json)) return json;
     const location = locateSubschema(outer, json);
@@ -83,8 +88,8 @@ class Bundler {
   /**
    * Returns the pointer to a reference's target in the bundled document, or null if the reference cannot be resolved.
    */
-  #pointer(reference: string, from: JsonLocation): string | null {
-    let location: JsonLocation;
+  #pointer(reference: string, from: JsonSchemaLocation): string | null {
+    let location: JsonSchemaLocation;
     try {
       location = this.#documents.find(reference, from);
     } catch (error) {

@@ -4,7 +4,7 @@ import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfwo
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../invalid-schema.ts';
-import { ValueProblem, type ValuePath } from '../value-problem.ts';
+import { SchemaValueError, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
 /**
@@ -18,7 +18,7 @@ export function createJsonSchemaValidator(text: string): (value: Json) => void {
     const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));
     if (valid) return;
     const mostSpecific = mostSpecificError(errors);
-    throw new ValueProblem(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific));
+    throw new SchemaValueError(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific));
   };
 }
 

@@ -4,10 +4,10 @@ import { isArray, isObject, parseJson, type Json } from '../../json/json-tree.ts
 import { InvalidSchema } from '../invalid-schema.ts';
 
 /** A schema that another one refers to by `name`. */
-export type JsonReference = { readonly name: string; readonly schema: string };
+export type ReferencedJsonSchema = { readonly name: string; readonly schema: string };
 
 /** A location in a document. Relative references resolve against `base`. */
-export type JsonLocation = { readonly json: Json; readonly document: Json; readonly base: string };
+export type JsonSchemaLocation = { readonly json: Json; readonly document: Json; readonly base: string };
 
 /** The base URI for schemas without an `$id`. */
 const defaultBaseUri = 'schema:///';
@@ -16,13 +16,13 @@ const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d
 const depthMax = 100;
 
 export class JsonSchemaRefResolver {
-  readonly root: JsonLocation;
+  readonly root: JsonSchemaLocation;
   /** The location of each schema by URI. The URI of an anchor includes a fragment. */
-  readonly #locations = new Map<string, JsonLocation>();
+  readonly #locations = new Map<string, JsonSchemaLocation>();
   /** The referenced schemas by the name that they were registered under. A `$ref` in any document can use this name. */
-  readonly #named = new Map<string, JsonLocation>();
+  readonly #named = new Map<string, JsonSchemaLocation>();
 
-  constructor(document: Json, references: readonly JsonReference[]) {
+  constructor(document: Json, references: readonly ReferencedJsonSchema[]) {
     this.root = this.#add(document, defaultBaseUri);
     for (const { name, schema } of references) {
       const json = parseJson(schema);
@@ -35,7 +35,7 @@ export class JsonSchemaRefResolver {
   }
 
   /** Returns the location that a `$ref` points to. Throws InvalidSchema if the reference cannot be resolved. */
-  find(reference: string, from: JsonLocation): JsonLocation {
+  find(reference: string, from: JsonSchemaLocation): JsonSchemaLocation {
     const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
     const document = reference.startsWith('#')
@@ -55,7 +55,7 @@ export class JsonSchemaRefResolver {
   }
 
   /** Indexes every subschema of a document that has an `$id` or an anchor. */
-  #add(document: Json, base: string): JsonLocation {
+  #add(document: Json, base: string): JsonSchemaLocation {
     const note = (json: Json, parentBase: string, depth: number): string => {
       if (depth > depthMax || typeof json !== 'object' || json === null) return parentBase;
       if (isArray(json)) {
@@ -86,7 +86,7 @@ export class JsonSchemaRefResolver {
  * Returns the location of a subschema within `outer`. A subschema whose `$id` has no fragment counts as a separate
  * document, and its references resolve against that id.
  */
-export function locateSubschema(outer: JsonLocation, json: Json): JsonLocation {
+export function locateSubschema(outer: JsonSchemaLocation, json: Json): JsonSchemaLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
   if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };
   return { json, document: json, base: resolved(id, outer.base) };
@@ -96,7 +96,7 @@ function resolved(reference: string, base: string): string {
   return URL.canParse(reference, base) ? new URL(reference, base).href : reference;
 }
 
-function follow(from: JsonLocation, pointer: string): JsonLocation | null {
+function follow(from: JsonSchemaLocation, pointer: string): JsonSchemaLocation | null {
   let { json } = from;
   for (const [index, part] of pointer.slice(1).split('/').entries()) {
     const key = part.replaceAll('~1', '/').replaceAll('~0', '~');

@@ -20,7 +20,7 @@ import { wellKnownProtoSource } from './well-known-files.ts';
 
 export type ScalarName = keyof typeof scalarWireTypes;
 
-export type ValueType = { readonly kind: 'scalar'; readonly name: ScalarName } | EnumType | MessageType;
+export type ProtoFieldValueType = { readonly kind: 'scalar'; readonly name: ScalarName } | EnumType | MessageType;
 export type EnumType = {
   readonly kind: 'enum';
   readonly fullName: string;
@@ -38,7 +38,7 @@ export type MessageField = {
   readonly name: string;
   readonly jsonName: string;
   readonly number: number;
-  readonly type: ValueType;
+  readonly type: ProtoFieldValueType;
   /** The key type if the field is a map. `type` is then the value type. */
   readonly mapKey: ScalarName | null;
   readonly isRepeated: boolean;
@@ -246,7 +246,7 @@ export class ProtoMessageTypes {
     };
   }
 
-  #type(name: string, scope: string, field: string): ValueType {
+  #type(name: string, scope: string, field: string): ProtoFieldValueType {
     if (scalarTypes.has(name)) return { kind: 'scalar', name: scalarNamed(name) };
     const found = this.#names.find(name, scope);
     if (found === null) {

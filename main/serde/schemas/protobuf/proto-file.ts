@@ -8,7 +8,7 @@ export type ProtoFile = {
   readonly publicImports: readonly string[];
   readonly options: readonly ProtoOption[];
   readonly types: readonly ProtoType[];
-  readonly extensions: readonly ExtendDeclaration[];
+  readonly extensions: readonly ProtoExtendBlock[];
   readonly services: readonly ServiceDeclaration[];
 };
 
@@ -17,20 +17,20 @@ export type ProtoType = MessageDeclaration | ProtoEnum;
 export type MessageDeclaration = {
   readonly kind: 'message';
   readonly name: string;
-  readonly reserved: readonly NumberRanges[];
+  readonly reserved: readonly ProtoRangesAndNames[];
   readonly options: readonly ProtoOption[];
   readonly fields: readonly FieldDeclaration[];
   readonly oneofs: readonly OneofDeclaration[];
   readonly groups: readonly GroupDeclaration[];
   readonly extensionRanges: readonly ExtensionRange[];
-  readonly extensions: readonly ExtendDeclaration[];
+  readonly extensions: readonly ProtoExtendBlock[];
   readonly types: readonly ProtoType[];
 };
 
 export type ProtoEnum = {
   readonly kind: 'enum';
   readonly name: string;
-  readonly reserved: readonly NumberRanges[];
+  readonly reserved: readonly ProtoRangesAndNames[];
   readonly options: readonly ProtoOption[];
   readonly values: readonly EnumValue[];
 };
@@ -56,8 +56,8 @@ export type OneofDeclaration = {
 /** A proto2 group, which declares a field and its message type together. */
 export type GroupDeclaration = Pick<FieldDeclaration, 'label' | 'name' | 'number'> &
   Pick<MessageDeclaration, 'fields' | 'groups'>;
-export type ExtendDeclaration = { readonly name: string; readonly fields: readonly FieldDeclaration[] };
-export type ExtensionRange = { readonly numbers: NumberRanges; readonly options: readonly ProtoOption[] };
+export type ProtoExtendBlock = { readonly name: string; readonly fields: readonly FieldDeclaration[] };
+export type ExtensionRange = { readonly numbers: ProtoRangesAndNames; readonly options: readonly ProtoOption[] };
 
 export type ServiceDeclaration = {
   readonly name: string;
@@ -74,7 +74,7 @@ export type RpcDeclaration = {
 };
 
 /** The contents of a `reserved` or `extensions` statement: names, numbers and inclusive ranges. */
-export type NumberRanges = readonly (string | number | readonly [from: number, to: number])[];
+export type ProtoRangesAndNames = readonly (string | number | readonly [from: number, to: number])[];
 
 /** An option in a .proto file. `name` is as written in the source, such as `deprecated` or `(my.option).part`. */
 export type ProtoOption = { readonly name: string; readonly value: OptionValue };

@@ -3,7 +3,7 @@
 
 import { fieldNumberMax } from './proto-file.ts';
 import { decodeUtf8 } from '../../../core/bytes.ts';
-import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaDecodeError } from '../byte-reader.ts';
 import type { DecodedObject } from '../value-json.ts';
 
 const depthMax = 100;
@@ -57,7 +57,7 @@ function guess(bytes: Uint8Array, depth: number): unknown {
   try {
     return readFields(new ByteReader(bytes), depth + 1);
   } catch (error) {
-    if (!(error instanceof SchemaProblem)) throw error;
+    if (!(error instanceof SchemaDecodeError)) throw error;
     return formatPrefixedHex(bytes);
   }
 }

@@ -13,7 +13,7 @@ import {
 import { wellKnownEnums, wellKnownMessages } from './well-known-types.ts';
 
 /** A resolved type and its qualified names. */
-export type NamedType = {
+export type ResolvedProtoType = {
   readonly fullName: string;
   /** The name without the package. */
   readonly localName: string;
@@ -24,18 +24,18 @@ export type NamedType = {
   readonly isForeign: boolean;
 };
 
-const wellKnown = new Map<string, NamedType>([
+const wellKnown = new Map<string, ResolvedProtoType>([
   ...wellKnownMessages.map((name) => known(name, 'message')),
   ...wellKnownEnums.map((name) => known(name, 'enum')),
 ]);
 
-function known(fullName: string, kind: NamedType['kind']): [string, NamedType] {
+function known(fullName: string, kind: ResolvedProtoType['kind']): [string, ResolvedProtoType] {
   const localName = fullName.replace(/^[a-z.]+\./, '');
   return [fullName, { fullName, localName, kind, type: null, isForeign: true }];
 }
 
 export class ProtoNameResolver {
-  readonly #types = new Map<string, NamedType>();
+  readonly #types = new Map<string, ResolvedProtoType>();
   readonly packageName: string;
 
   constructor(file: ProtoFile, references: readonly ProtoFile[]) {
@@ -48,7 +48,7 @@ export class ProtoNameResolver {
    * Resolves a type name, first in `scope` (such as `package.Message`) and then in each enclosing scope. A name with a
    * leading dot is absolute. Returns null if the name is not found.
    */
-  find(name: string, scope: string): NamedType | null {
+  find(name: string, scope: string): ResolvedProtoType | null {
     if (name.startsWith('.')) return this.#get(name.slice(1));
     for (
       let enclosingScope = scope;
@@ -61,7 +61,7 @@ export class ProtoNameResolver {
   }
 
   /** Like `find`, but throws InvalidSchema if the name is not found. */
-  require(name: string, scope: string): NamedType {
+  require(name: string, scope: string): ResolvedProtoType {
     const found = this.find(name, scope);
     if (found !== null) return found;
     throw new InvalidSchema(`there is no type "${name}" in this schema or its references`);
@@ -80,7 +80,7 @@ export class ProtoNameResolver {
     return { key: typeOf(1), value: typeOf(2) };
   }
 
-  #get(fullName: string): NamedType | null {
+  #get(fullName: string): ResolvedProtoType | null {
     return this.#types.get(fullName) ?? wellKnown.get(fullName) ?? null;
   }
 

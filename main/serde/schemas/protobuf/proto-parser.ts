@@ -2,13 +2,13 @@
 
 import {
   fieldNumberMax,
-  type ExtendDeclaration,
+  type ProtoExtendBlock,
   type ExtensionRange,
   type FieldDeclaration,
   type GroupDeclaration,
   type MessageDeclaration,
   type RpcDeclaration,
-  type NumberRanges,
+  type ProtoRangesAndNames,
   type OneofDeclaration,
   type OptionValue,
   type ProtoEnum,
@@ -56,7 +56,7 @@ class ProtoParser {
     const [imports, publicImports]: [string[], string[]] = [[], []];
     const options: ProtoOption[] = [];
     const types: ProtoType[] = [];
-    const extensions: ExtendDeclaration[] = [];
+    const extensions: ProtoExtendBlock[] = [];
     const services: ServiceDeclaration[] = [];
     const beginsNext = (): boolean => {
       const hasContent = packageName !== null || types.length > 0;
@@ -130,13 +130,13 @@ class ProtoParser {
   #message(): MessageDeclaration {
     const name = this.#tokens.name('the name of a message');
     if (++this.#depth > depthMax) this.#tokens.fail(`messages are nested more than ${depthMax} deep`);
-    const reserved: NumberRanges[] = [];
+    const reserved: ProtoRangesAndNames[] = [];
     const options: ProtoOption[] = [];
     const fields: FieldDeclaration[] = [];
     const oneofs: OneofDeclaration[] = [];
     const groups: GroupDeclaration[] = [];
     const extensionRanges: ExtensionRange[] = [];
-    const extensions: ExtendDeclaration[] = [];
+    const extensions: ProtoExtendBlock[] = [];
     const types: ProtoType[] = [];
     this.#block((first) => {
       const word = this.#withoutVisibility(first);
@@ -169,7 +169,7 @@ class ProtoParser {
   #enum(): ProtoEnum {
     const tokens = this.#tokens;
     const name = tokens.name('the name of an enum');
-    const reserved: NumberRanges[] = [];
+    const reserved: ProtoRangesAndNames[] = [];
     const options: ProtoOption[] = [];
     const values: ProtoEnum['values'][number][] = [];
     this.#block((word) => {
@@ -198,7 +198,7 @@ class ProtoParser {
     return { name, options, fields, groups };
   }
 
-  #extend(): ExtendDeclaration {
+  #extend(): ProtoExtendBlock {
     const name = this.#tokens.name('the name of a message');
     const fields: FieldDeclaration[] = [];
     this.#block((word) => {
@@ -294,7 +294,7 @@ class ProtoParser {
     };
   }
 
-  #reservedLine(): NumberRanges {
+  #reservedLine(): ProtoRangesAndNames {
     const numbers = this.#numbers();
     this.#tokens.expect(';');
     return numbers;
@@ -307,9 +307,9 @@ class ProtoParser {
     return { numbers, options };
   }
 
-  #numbers(): NumberRanges {
+  #numbers(): ProtoRangesAndNames {
     const tokens = this.#tokens;
-    const numbers: NumberRanges[number][] = [];
+    const numbers: ProtoRangesAndNames[number][] = [];
     do {
       if (isQuoted(tokens.peek())) {
         numbers.push(tokens.text());

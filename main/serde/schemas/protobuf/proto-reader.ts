@@ -1,7 +1,7 @@
 // Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
 import { scalarWireTypes } from './proto-file.ts';
-import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaDecodeError } from '../byte-reader.ts';
 import { parseProtobufBytes } from '../byte-text.ts';
 import { formatProtoDuration, formatEpochNanoseconds } from '../date-times.ts';
 import { DurationValue, DecodedProtoMessage, TimeValue } from '../typed-values.ts';
@@ -12,7 +12,7 @@ import {
   type MessageType,
   type ProtoMessageTypes,
   type ScalarName,
-  type ValueType,
+  type ProtoFieldValueType,
 } from './message-types.ts';
 import { groupWireTypes, readLengthDelimited, readTag, readUnknownField } from './proto-guess.ts';
 
@@ -103,11 +103,11 @@ export class ProtoReader {
     return this.#value(reader, type, earlier);
   }
 
-  #entry(reader: ByteReader, mapKey: ScalarName, type: ValueType, wire: number): readonly [string, unknown] {
+  #entry(reader: ByteReader, mapKey: ScalarName, type: ProtoFieldValueType, wire: number): readonly [string, unknown] {
     expectWire(reader, { kind: 'scalar', name: 'bytes' }, wire);
     const entry = new ByteReader(readLengthDelimited(reader));
     entry.path.push(...reader.path);
-    const keyType: ValueType = { kind: 'scalar', name: mapKey };
+    const keyType: ProtoFieldValueType = { kind: 'scalar', name: mapKey };
     // A map entry may omit its key or its value, which then has the default of its type.
     let key = this.#defaultOf(keyType);
     let value = this.#defaultOf(type);
@@ -125,7 +125,7 @@ export class ProtoReader {
     return [String(key), value];
   }
 
-  #value(reader: ByteReader, type: ValueType, earlier?: unknown): unknown {
+  #value(reader: ByteReader, type: ProtoFieldValueType, earlier?: unknown): unknown {
     switch (type.kind) {
       case 'scalar':
         return scalars[type.name](reader);
@@ -159,7 +159,7 @@ export class ProtoReader {
     return defaults;
   }
 
-  #defaultOf(type: ValueType): unknown {
+  #defaultOf(type: ProtoFieldValueType): unknown {
     if (type.kind === 'enum') return type.names.get(0) ?? 0;
     if (type.kind === 'message')
       return this.#toJsonForm(type.fullName, new DecodedProtoMessage(this.#defaultsOf(type)));
@@ -217,7 +217,7 @@ export class ProtoReader {
       for (const [name, member] of members) unpacked.set(name, member);
       return unpacked;
     } catch (error) {
-      if (!(error instanceof SchemaProblem)) throw error;
+      if (!(error instanceof SchemaDecodeError)) throw error;
       return fields;
     }
   }
@@ -254,11 +254,11 @@ function scalarDefault(name: ScalarName): unknown {
   return name === 'bytes' ? formatPrefixedHex(new Uint8Array()) : 0;
 }
 
-export function wireTypeOf(type: ValueType): number {
+export function wireTypeOf(type: ProtoFieldValueType): number {
   return type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
 }
 
-function expectWire(reader: ByteReader, type: ValueType, found: number): void {
+function expectWire(reader: ByteReader, type: ProtoFieldValueType, found: number): void {
   const wanted = wireTypeOf(type);
   if (wanted === found) return;
   const name = type.kind === 'scalar' ? type.name : type.fullName;

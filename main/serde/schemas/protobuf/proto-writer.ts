@@ -16,7 +16,7 @@ import {
   type MessageType,
   type ProtoMessageTypes,
   type ScalarName,
-  type ValueType,
+  type ProtoFieldValueType,
 } from './message-types.ts';
 import { groupWireTypes } from './proto-guess.ts';
 import { hasSpecialJsonForm, scalarOfWrapperType, wireTypeOf } from './proto-reader.ts';
@@ -144,7 +144,7 @@ class ProtoWriter {
     out.varint(number * 8 + groupWireTypes.end);
   }
 
-  #isDefault(type: ValueType, value: Json): boolean {
+  #isDefault(type: ProtoFieldValueType, value: Json): boolean {
     if (type.kind === 'message') return false;
     if (type.kind === 'enum') return this.#enumNumber(type, value) === 0n;
     if (type.name === 'string' || type.name === 'bytes') return value === '' || value === '0x';
@@ -153,12 +153,12 @@ class ProtoWriter {
     return Object.is(number, 0) || (number === 0 && integerBits.has(type.name));
   }
 
-  #tagged(out: ByteWriter, number: number, type: ValueType, value: Json): void {
+  #tagged(out: ByteWriter, number: number, type: ProtoFieldValueType, value: Json): void {
     out.varint(number * 8 + wireTypeOf(type));
     this.#value(out, type, value);
   }
 
-  #value(out: ByteWriter, type: ValueType, value: Json): void {
+  #value(out: ByteWriter, type: ProtoFieldValueType, value: Json): void {
     if (type.kind === 'message') return writeLengthAndBytes(out, this.message(type, value));
     if (type.kind === 'enum') return out.varint(this.#enumNumber(type, value));
     switch (type.name) {

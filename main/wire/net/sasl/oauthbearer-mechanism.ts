@@ -2,7 +2,7 @@
 // presents a token and is authenticated as the token's principal until it expires. If the token is rejected, the server
 // sends the reason as JSON, the client acknowledges it, and only then does authentication fail.
 
-import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
+import { SaslError, type SaslExchange, type SaslMechanism, type SaslExchangeResult } from './sasl-mechanism.ts';
 
 export type ValidatedBearerToken = {
   readonly user: string;
@@ -50,7 +50,7 @@ class BearerExchange implements SaslExchange {
     this.#options = options;
   }
 
-  evaluate(message: Buffer): SaslStep {
+  evaluate(message: Buffer): SaslExchangeResult {
     const text = message.toString('utf8');
     if (this.#refusal !== null && text === separator) throw new SaslError(this.#refusal, { isForClient: true });
     this.#refusal = null;

@@ -12,7 +12,7 @@ import { saslHandshakeApi } from '../../protocol/messages/sasl-handshake.ts';
 import type { Api, Writable } from '../../protocol/schema.ts';
 import { WireReader } from '../../protocol/wire-reader.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
-import type { AuthenticationStep } from '../authentication.ts';
+import type { AuthenticatorDecision } from '../authentication.ts';
 import type { RequestSource } from '../router.ts';
 import { createPlainSaslMechanism } from './plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl-authenticator.ts';
@@ -69,7 +69,7 @@ class Client {
     });
   }
 
-  send<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): { step: AuthenticationStep; response: P | null } {
+  send<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): { step: AuthenticatorDecision; response: P | null } {
     const frame = encodeRequest(api, version, { correlationId: 7, clientId: 'c' }, body).chunks;
     const step = this.authenticator.take(Buffer.concat(frame).subarray(4), this.source);
     const answer = step.kind === 'serve' ? null : step.answer;
@@ -92,7 +92,7 @@ class Client {
   }
 
   /** Sends a raw token, as clients do after SaslHandshake version 0. */
-  bare(text: string): AuthenticationStep {
+  bare(text: string): AuthenticatorDecision {
     return this.authenticator.take(Buffer.from(text), this.source);
   }
 }
@@ -152,7 +152,7 @@ describe('SaslAuthenticator states', () => {
   it('accepts raw tokens after SaslHandshake version 0 and sends no response on failure', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256', 0);
-    const text = (step: AuthenticationStep) =>
+    const text = (step: AuthenticatorDecision) =>
       step.kind === 'answer' ? Buffer.concat(step.answer.chunks).subarray(4).toString() : step;
     expect(text(client.bare(rfc.clientFirst))).toBe(rfc.serverFirst);
     expect(text(client.bare(rfc.clientFinal))).toBe(rfc.serverFinal);

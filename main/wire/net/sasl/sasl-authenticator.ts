@@ -19,9 +19,9 @@ import type { EncodedChunks, Writable } from '../../protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../protocol/versions.ts';
 import { WireReader } from '../../protocol/wire-reader.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
-import type { AuthenticationStep, Authenticator } from '../authentication.ts';
+import type { AuthenticatorDecision, Authenticator } from '../authentication.ts';
 import type { RequestSource } from '../router.ts';
-import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
+import { SaslError, type SaslExchange, type SaslMechanism, type SaslExchangeResult } from './sasl-mechanism.ts';
 
 export type SaslOptions = {
   readonly clock: Clock;
@@ -68,7 +68,7 @@ export class SaslAuthenticator implements Authenticator {
     return this.#isAuthenticated;
   }
 
-  take(frame: Buffer, source: RequestSource): AuthenticationStep {
+  take(frame: Buffer, source: RequestSource): AuthenticatorDecision {
     const state = this.#state;
     try {
       switch (state.kind) {
@@ -88,7 +88,7 @@ export class SaslAuthenticator implements Authenticator {
     }
   }
 
-  #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticationStep {
+  #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticatorDecision {
     const { header, reader } = open(frame);
     if (header.api.key === ApiKey.ApiVersions && allowsApiVersions) {
       // Stay in the initial state if the ApiVersions version is unsupported, so that the client can retry with an older
@@ -100,7 +100,7 @@ export class SaslAuthenticator implements Authenticator {
     return refuse(`Unexpected Kafka request of type ${header.api.name} during SASL handshake.`, { isDelayed: false });
   }
 
-  #handshake(header: RequestHeader, reader: WireReader, before: Login | null): AuthenticationStep {
+  #handshake(header: RequestHeader, reader: WireReader, before: Login | null): AuthenticatorDecision {
     const { mechanism: requested } = saslHandshakeApi.request.decode(reader, header.apiVersion);
     const mechanisms = this.#mechanisms.map(({ name }) => name);
     const respond = (errorCode: number): EncodedChunks =>
@@ -124,7 +124,7 @@ export class SaslAuthenticator implements Authenticator {
     return { kind: 'answer', answer: respond(ErrorCode.NONE) };
   }
 
-  #framed(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
+  #framed(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticatorDecision {
     const { header, reader } = open(frame);
     if (header.api.key !== ApiKey.SaslAuthenticate) {
       return refuse(`Unexpected Kafka request of type ${header.api.name} during SASL authentication.`, {
@@ -155,7 +155,7 @@ export class SaslAuthenticator implements Authenticator {
    * Handles a SASL token without a Kafka request header, as sent after SaslHandshake version 0. If authentication
    * fails, no response is sent.
    */
-  #handleRawToken(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
+  #handleRawToken(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticatorDecision {
     try {
       const step = this.#evaluate(frame, state);
       const { token, user } = step;
@@ -169,7 +169,7 @@ export class SaslAuthenticator implements Authenticator {
     }
   }
 
-  #evaluate(token: Buffer, { exchange, before }: State & { kind: 'exchanging' }): SaslStep {
+  #evaluate(token: Buffer, { exchange, before }: State & { kind: 'exchanging' }): SaslExchangeResult {
     const step = exchange.evaluate(token);
     if (step.user !== null && before !== null && step.user !== before.user) {
       throw new SaslError(
@@ -186,7 +186,7 @@ export class SaslAuthenticator implements Authenticator {
    */
   #finish(
     user: string,
-    { endsMs, isByToken = false }: SaslStep,
+    { endsMs, isByToken = false }: SaslExchangeResult,
     source: RequestSource,
     { mechanism }: State & { kind: 'exchanging' },
   ): number {
@@ -201,7 +201,7 @@ export class SaslAuthenticator implements Authenticator {
     return lifetimeMs;
   }
 
-  #checkSession(frame: Buffer, { login, expiresMs }: State & { kind: 'done' }): AuthenticationStep {
+  #checkSession(frame: Buffer, { login, expiresMs }: State & { kind: 'done' }): AuthenticatorDecision {
     if (expiresMs === null) return { kind: 'serve' };
     const nowMs = this.#clock.monotonicMs();
     const isHandshake = frame.length >= 2 && frame.readInt16BE(0) === ApiKey.SaslHandshake;
@@ -238,6 +238,6 @@ function illegalState({ api, apiVersion, correlationId }: RequestHeader): Encode
 function refuse(
   message: string,
   { isDelayed, answer = null }: { readonly isDelayed: boolean; readonly answer?: EncodedChunks | null },
-): AuthenticationStep {
+): AuthenticatorDecision {
   return { kind: 'refuse', answer, isDelayed, message };
 }

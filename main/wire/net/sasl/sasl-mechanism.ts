@@ -11,7 +11,7 @@ export type SaslMechanism = {
   begin(): SaslExchange;
 };
 
-export type SaslStep = {
+export type SaslExchangeResult = {
   readonly token: Buffer;
   /** The authenticated user, or null if the client must send another token. */
   readonly user: string | null;
@@ -23,7 +23,7 @@ export type SaslStep = {
 
 export type SaslExchange = {
   /** Processes the client's next token. Throws SaslError if authentication fails. */
-  evaluate(token: Buffer): SaslStep;
+  evaluate(token: Buffer): SaslExchangeResult;
 };
 
 /** The client failed to authenticate. */

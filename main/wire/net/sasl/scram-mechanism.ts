@@ -5,7 +5,7 @@
 // then authenticated as the token's owner.
 
 import { authorizationIdMismatchMessage } from './plain-mechanism.ts';
-import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
+import { SaslError, type SaslExchange, type SaslMechanism, type SaslExchangeResult } from './sasl-mechanism.ts';
 import {
   hmac,
   equalsInConstantTime,
@@ -80,7 +80,7 @@ class ScramExchange implements SaslExchange {
     this.#options = options;
   }
 
-  evaluate(token: Buffer): SaslStep {
+  evaluate(token: Buffer): SaslExchangeResult {
     const message = token.toString('utf8');
     if (this.#challenged !== null) return this.#finish(message, this.#challenged);
     this.#challenged = this.#challenge(message);
@@ -119,7 +119,7 @@ class ScramExchange implements SaslExchange {
     };
   }
 
-  #finish(message: string, challenged: ChallengeState): SaslStep {
+  #finish(message: string, challenged: ChallengeState): SaslExchangeResult {
     const { user, tokenEndsMs, credential, nonce, clientFirstBare, serverFirst } = challenged;
     const { mechanism } = this.#options;
     const final = clientFinal.exec(message)?.groups;

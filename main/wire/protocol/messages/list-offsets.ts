@@ -17,7 +17,7 @@ import {
  * Special ListOffsets timestamps that select an offset by its role instead of by time. Kafka defines further ones for
  * tiered storage.
  */
-export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
+export const listOffsetsSpecialTimestamps = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
 
 export const listOffsetsApi = api({
   key: 2,

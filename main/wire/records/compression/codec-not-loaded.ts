@@ -4,7 +4,7 @@ import type { CompressionType } from '../compression-type.ts';
  * Thrown if zstd is used before its WebAssembly build has loaded, which only Node versions without built-in zstd need.
  * Retry after `await prepareCompression(error.codec)`.
  */
-export class CodecNotLoaded extends Error {
+export class CodecNotLoadedError extends Error {
   override readonly name = 'CodecNotLoaded';
   readonly codec: CompressionType;
   constructor(codec: CompressionType) {

@@ -5,10 +5,10 @@ import { errorMessage } from '../../../core/error-message.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { CompressionType } from '../compression-type.ts';
 import { invalidRecord, RecordsError } from '../errors.ts';
-import { CodecNotLoaded } from './codec-not-loaded.ts';
+import { CodecNotLoadedError } from './codec-not-loaded.ts';
 import { gunzip, gzip } from './gzip.ts';
 import { lz4Compress, lz4Decompress } from './lz4.ts';
-import { OutputTooLarge } from './output-too-large.ts';
+import { OutputTooLargeError } from './output-too-large.ts';
 import { snappyCompress, snappyDecompress } from './snappy.ts';
 import { isZstdReady, prepareZstd, zstdCompress, zstdDecompress } from './zstd.ts';
 
@@ -39,7 +39,7 @@ export async function prepareCompression(type: CompressionType = 'zstd'): Promis
  */
 export function decompress(type: CompressionType, source: Buffer, options: DecompressOptions = {}): Buffer {
   const outputBytesMax = options.outputBytesMax ?? decompressedBytesMax;
-  if (type === 'zstd' && !isZstdReady()) throw new CodecNotLoaded('zstd');
+  if (type === 'zstd' && !isZstdReady()) throw new CodecNotLoadedError('zstd');
   try {
     switch (type) {
       case 'none':
@@ -82,13 +82,13 @@ export function compress(type: CompressionType, source: Buffer, level?: number):
     case 'lz4':
       return lz4Compress(source);
     case 'zstd':
-      if (!isZstdReady()) throw new CodecNotLoaded('zstd');
+      if (!isZstdReady()) throw new CodecNotLoadedError('zstd');
       return zstdCompress(source, level);
   }
 }
 
 function isTooLarge(error: unknown): boolean {
-  if (error instanceof OutputTooLarge) return true;
+  if (error instanceof OutputTooLargeError) return true;
   // The error code that node:zlib uses when maxOutputLength is exceeded.
   return error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE';
 }

@@ -2,7 +2,7 @@
 // skipping the incorrect header checksum of message format 0, and is twice as fast as the library's frame API.
 
 import { getLz4BlockCodec } from './lz4-blocks.ts';
-import { OutputTooLarge } from './output-too-large.ts';
+import { OutputTooLargeError } from './output-too-large.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 const frameMagic = 0x184d2204;
@@ -41,7 +41,7 @@ export function lz4Decompress(source: Buffer, outputBytesMax: number, ignoreHead
     }
     const block = isCompressed ? decompressBlock(stored, header.blockBytesMax) : stored;
     total += block.length;
-    if (total > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
+    if (total > outputBytesMax) throw new OutputTooLargeError(outputBytesMax);
     blocks.push(block);
   }
   const only = blocks[0];

@@ -1,6 +1,6 @@
 // Thrown by a codec when its output would exceed the caller's limit. `decompress` converts it to a RecordsError.
 
-export class OutputTooLarge extends Error {
+export class OutputTooLargeError extends Error {
   override readonly name = 'OutputTooLarge';
   constructor(outputBytesMax: number) {
     super(`more than ${outputBytesMax} bytes`);

@@ -3,7 +3,7 @@
 
 import snappy from 'snappyjs';
 import { decodeSnappyBlock, readSnappyBlockHeader } from '../../../core/snappy-block.ts';
-import { OutputTooLarge } from './output-too-large.ts';
+import { OutputTooLargeError } from './output-too-large.ts';
 
 const magic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
 const headerBytes = 16;
@@ -36,7 +36,7 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
 
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
   const { declared, start } = readSnappyBlockHeader(block);
-  if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
+  if (declared > outputBytesMax) throw new OutputTooLargeError(outputBytesMax);
   // Snappy cannot expand its input more than 64-fold, so a block that declares more is corrupt. Reject it before
   // allocating the output.
   if (declared > block.length * 64) throw new Error('FAILED_TO_UNCOMPRESS: declares more than it can hold');

@@ -2,7 +2,7 @@
 // demand. Frame headers are parsed here first, so that the maximum output size is known before allocating.
 
 import * as zlib from 'node:zlib';
-import { OutputTooLarge } from './output-too-large.ts';
+import { OutputTooLargeError } from './output-too-large.ts';
 
 type ZstdCodec = {
   decompress(frame: Buffer, outputBytesMax: number): Buffer;
@@ -59,7 +59,7 @@ export function zstdDecompress(source: Buffer, outputBytesMax: number): Buffer {
     const frame = measureFrame(source, at);
     if (frame.outputBytesMax > 0) {
       const room = outputBytesMax - total;
-      if (frame.declaredBytes !== null && frame.declaredBytes > room) throw new OutputTooLarge(outputBytesMax);
+      if (frame.declaredBytes !== null && frame.declaredBytes > room) throw new OutputTooLargeError(outputBytesMax);
       const bytes = source.subarray(at, frame.endPosition);
       const output = decompressFrame(bytes, Math.min(frame.outputBytesMax, room), frame.outputBytesMax > room);
       total += output.length;
@@ -77,7 +77,7 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   } catch (error) {
     // A failure can mean either a corrupt frame or too small an output buffer. `isTight` is true if the caller's limit
     // is below the frame's maximum possible size. In that case, assume that the limit caused the failure.
-    if (isTight) throw new OutputTooLarge(outputBytesMax);
+    if (isTight) throw new OutputTooLargeError(outputBytesMax);
     throw error;
   }
 }

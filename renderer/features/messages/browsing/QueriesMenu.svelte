@@ -3,7 +3,7 @@
   import Bookmark from '@lucide/svelte/icons/bookmark';
   import History from '@lucide/svelte/icons/history';
   import { getPage } from '../../../state/context.ts';
-  import type { Query } from '../../../state/route.ts';
+  import type { RouteQuery } from '../../../state/route.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
@@ -21,7 +21,7 @@
   let name = $state('');
   const isNameTaken = $derived(saved.some((other) => other.name === name.trim()));
 
-  function run(query: Query): void {
+  function run(query: RouteQuery): void {
     router.go('messages', [topic]);
     router.setQuery(query);
   }
@@ -38,7 +38,7 @@
 
   const items = $derived.by((): readonly MenuItem[] => {
     const { recent } = memory.visitOf(topic);
-    const entry = (label: string, query: Query, icon: typeof Bookmark): MenuItem => ({
+    const entry = (label: string, query: RouteQuery, icon: typeof Bookmark): MenuItem => ({
       kind: 'action',
       label,
       icon,

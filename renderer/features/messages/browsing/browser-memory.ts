@@ -3,7 +3,7 @@
 
 import * as v from 'valibot';
 import type { PreferenceStore } from '../../../state/preference-store.svelte.ts';
-import type { Query } from '../../../state/route.ts';
+import type { RouteQuery } from '../../../state/route.ts';
 import { withRecentQuery } from './query-history.ts';
 
 const visitsMax = 30;
@@ -18,8 +18,8 @@ const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
 const querySchema = v.record(v.string(), v.string());
 const visitsSchema = v.array(v.object({ topic: v.string(), query: querySchema, recent: v.array(querySchema) }));
 
-export type TopicVisit = { readonly topic: string; readonly query: Query; readonly recent: readonly Query[] };
-export type SavedQuery = { readonly name: string; readonly query: Query };
+export type TopicVisit = { readonly topic: string; readonly query: RouteQuery; readonly recent: readonly RouteQuery[] };
+export type SavedQuery = { readonly name: string; readonly query: RouteQuery };
 
 export class BrowsingPreferences {
   readonly #store: PreferenceStore;
@@ -41,7 +41,7 @@ export class BrowsingPreferences {
    * Remembers the topic's current query. The next visit runs it without asking, so the caller must not pass a filter
    * expression that came from a link and is still unconfirmed.
    */
-  recordVisit(topic: string, query: Query): void {
+  recordVisit(topic: string, query: RouteQuery): void {
     if (JSON.stringify(query).length > queryLengthMax) return;
     const visit = { topic, query, recent: withRecentQuery(this.visitOf(topic).recent, query) };
     this.#store.set(visitsEntry, [visit, ...this.visits.filter((other) => other.topic !== topic)].slice(0, visitsMax));
@@ -75,13 +75,13 @@ export class BrowsingPreferences {
       .namesStartingWith(prefix)
       .sort()
       .flatMap((entry) => {
-        const query = this.#store.get<Query | null>(entry, querySchema, null);
+        const query = this.#store.get<RouteQuery | null>(entry, querySchema, null);
         return query === null ? [] : [{ name: entry.slice(prefix.length), query }];
       });
   }
 
   /** Saves a query under `name`, or deletes it if `query` is null. */
-  saveQuery(topic: string, name: string, query: Query | null): void {
+  saveQuery(topic: string, name: string, query: RouteQuery | null): void {
     this.#store.set(savedPrefix(topic) + name, query);
   }
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Query } from '../../../state/route.ts';
+import type { RouteQuery } from '../../../state/route.ts';
 import { withRecentQuery } from './query-history.ts';
 
-const history = (...queries: Query[]) => queries.reduce(withRecentQuery, []);
-const typing = (...texts: string[]): Query[] => texts.map((text) => ({ text }));
+const history = (...queries: RouteQuery[]) => queries.reduce(withRecentQuery, []);
+const typing = (...texts: string[]): RouteQuery[] => texts.map((text) => ({ text }));
 
 test('typing and deleting a search text adds one history entry, not one per keystroke', () => {
   expect(history(...typing('e', 'eu', 'eur', 'eu', 'e', '', 'u', 'us'))).toEqual(typing('us', 'eur'));

@@ -1,16 +1,16 @@
 // Maintains and describes a topic's recent queries. A query is the set of URL parameters of the Messages screen. Pure.
 
-import type { Query } from '../../../state/route.ts';
+import type { RouteQuery } from '../../../state/route.ts';
 
 const recentQueriesMax = 8;
 const labelLengthMax = 64;
 
 /** Removes the selected message from a query, so that running the query again does not restore the selection. */
-export function withoutSelection(query: Query): Query {
+export function withoutSelection(query: RouteQuery): RouteQuery {
   return Object.fromEntries(Object.entries(query).filter(([name]) => name !== 'message'));
 }
 
-export function isSameQuery(one: Query, other: Query): boolean {
+export function isSameQuery(one: RouteQuery, other: RouteQuery): boolean {
   const names = new Set([...Object.keys(one), ...Object.keys(other)]);
   return [...names].every((name) => one[name] === other[name]);
 }
@@ -22,10 +22,11 @@ export function isSameQuery(one: Query, other: Query): boolean {
  * Each keystroke in the search field produces a query. To keep one entry per search, "eur" replaces a preceding "eu",
  * and "eu" is ignored after "eur".
  */
-export function withRecentQuery(recent: readonly Query[], query: Query): readonly Query[] {
+export function withRecentQuery(recent: readonly RouteQuery[], query: RouteQuery): readonly RouteQuery[] {
   const { text = '', where = '' } = query;
   if (text === '' && where === '') return recent;
-  const hasSameFilters = (other: Query): boolean => (other['text'] ?? '') === text && (other['where'] ?? '') === where;
+  const hasSameFilters = (other: RouteQuery): boolean =>
+    (other['text'] ?? '') === text && (other['where'] ?? '') === where;
   const { text: lastText = '', where: lastWhere = '' } = recent[0] ?? {};
   const isTyping = where === lastWhere && text !== '' && lastText !== '' && !recent.some(hasSameFilters);
   if (isTyping && lastText.startsWith(text)) return recent;
@@ -34,12 +35,12 @@ export function withRecentQuery(recent: readonly Query[], query: Query): readonl
 }
 
 /** Describes the filters in one line. Returns an empty string if there are none. */
-export function filterLabel({ text, where }: Query): string {
+export function filterLabel({ text, where }: RouteQuery): string {
   const label = [text && `“${text}”`, where].filter(Boolean).join(' and ');
   return label.length > labelLengthMax ? `${label.slice(0, labelLengthMax - 1)}…` : label;
 }
 
-export function startPositionLabel({ from = 'newest', offset = '0', partition }: Query): string {
+export function startPositionLabel({ from = 'newest', offset = '0', partition }: RouteQuery): string {
   const start = from === 'offset' ? `offset ${offset}` : from === 'latest' ? 'per key' : from;
   return partition === undefined ? start : `${start}, partition ${partition}`;
 }

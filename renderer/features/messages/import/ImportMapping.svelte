@@ -6,10 +6,10 @@
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';
   import type { ImportFormatKind } from '../../../../main/serde/import/import-format.ts';
-  import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
+  import type { ImportScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileImportChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: ScanResult; isFile: boolean; onchange: (choices: FileImportChoices) => void };
+  type Props = { found: ImportScanResult; isFile: boolean; onchange: (choices: FileImportChoices) => void };
   const { found, isFile, onchange }: Props = $props();
   const { form, mapping, columns, encoding, packaging } = $derived(found.view);
 

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
-  import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
+  import type { ImportScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileImportChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: ScanResult; onanswer: (choices: FileImportChoices) => void };
+  type Props = { found: ImportScanResult; onanswer: (choices: FileImportChoices) => void };
   const { found, onanswer }: Props = $props();
   const { questions, firstLine } = $derived(found.view);
 </script>

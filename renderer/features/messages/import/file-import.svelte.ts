@@ -2,12 +2,12 @@
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { Bridge } from '../../../../main/contract/contract.ts';
-import type { ProducedRecord } from '../../../../main/contract/endpoints/messages.ts';
+import type { RecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
 import {
   previewText,
-  type ScanResult,
+  type ImportScanResult,
   type ImportBatch,
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
@@ -24,7 +24,7 @@ import {
 
 const refusedShownMax = 500;
 
-export type WriteOptions = {
+export type ImportWriteOptions = {
   readonly topic: string;
   readonly partitionCount: number;
   /** Records per second, or 0 for no limit. */
@@ -32,18 +32,18 @@ export type WriteOptions = {
 };
 
 /** The state of an import's writes. In the `stopped` state, `reason` is the error, or null if the user cancelled. */
-export type WriteState =
+export type ImportWriteState =
   { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
 
 export class FileImport {
   source = $state.raw<ImportSource | null>(null);
   choices = $state.raw<FileImportChoices>({});
-  found = $state.raw<ScanResult | null>(null);
+  found = $state.raw<ImportScanResult | null>(null);
   /** True while the worker is scanning the file. Until it finishes, `found` is incomplete or outdated. */
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
-  state = $state.raw<WriteState>({ kind: 'none' });
+  state = $state.raw<ImportWriteState>({ kind: 'none' });
   /**
    * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
    * batches are not checked.
@@ -54,7 +54,7 @@ export class FileImport {
   /** The number of records whose write outcome is unknown, for example after a timeout. */
   unconfirmed = $state(0);
   /** The produce result of each record in the preview table, by the record's index in the file. */
-  outcomes = $state.raw<ReadonlyMap<number, ProducedRecord>>(new Map());
+  outcomes = $state.raw<ReadonlyMap<number, RecordProduceResult>>(new Map());
   /**
    * The first `refusedShownMax` failed records that were not part of the preview. They are appended to the table so
    * that the user sees their errors.
@@ -105,7 +105,7 @@ export class FileImport {
   }
 
   /** Writes the valid records. After a stop, resumes after the last batch that completed. */
-  async write(bridge: Bridge, { topic, partitionCount, rate }: WriteOptions): Promise<void> {
+  async write(bridge: Bridge, { topic, partitionCount, rate }: ImportWriteOptions): Promise<void> {
     const { source, found } = this;
     if (source === null || found === null) return;
     const controller = new AbortController();
@@ -171,7 +171,7 @@ export class FileImport {
     { records, indexes, lines }: ImportBatch,
     { written, refused, unconfirmed, told }: BatchOutcome,
   ): void {
-    const outcomes = new Map<number, ProducedRecord>();
+    const outcomes = new Map<number, RecordProduceResult>();
     const rest: { readonly at: number; readonly index: number }[] = [];
     for (const { index: at, result } of told) {
       const index = indexes[at];

@@ -5,8 +5,8 @@ import { errorMessage } from '../../../../main/core/error-message.ts';
 import {
   scanFile,
   readBatches,
-  type ScanCounts,
-  type ScanResult,
+  type ImportScanStatistics,
+  type ImportScanResult,
   type ImportBatch,
   type ImportBatchOptions,
 } from '../../../../main/serde/import/import-job.ts';
@@ -30,9 +30,9 @@ export type ImportWorkerRequest =
   | { readonly kind: 'end' };
 
 export type ImportWorkerResponse =
-  | { readonly kind: 'found'; readonly job: number; readonly found: ScanResult }
+  | { readonly kind: 'found'; readonly job: number; readonly found: ImportScanResult }
   /** A progress update. It replaces the record counts of the last `found` message and keeps its preview. */
-  | { readonly kind: 'counted'; readonly job: number; readonly counts: ScanCounts }
+  | { readonly kind: 'counted'; readonly job: number; readonly counts: ImportScanStatistics }
   /** The next batch to write. `portion` is null at the end of the file. */
   | { readonly kind: 'portion'; readonly job: number; readonly portion: ImportBatch | null }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
@@ -76,7 +76,7 @@ async function take(message: ImportWorkerRequest): Promise<void> {
 }
 
 async function runScan({ job, source, choices }: Extract<ImportWorkerRequest, { kind: 'examine' }>): Promise<void> {
-  let last: ScanResult | null = null;
+  let last: ImportScanResult | null = null;
   let lastReportedMs = -Infinity;
   for await (const found of scanFile(source, choices)) {
     if (current !== job) return;

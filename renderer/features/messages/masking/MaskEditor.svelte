@@ -5,7 +5,7 @@
   import {
     maskRulesProblem,
     maskSecretLengthMin,
-    type Masking,
+    type MaskingSettings,
     type MaskRules,
   } from '../../../../main/serde/masking/mask-rules.ts';
   import Field from '../../../ui/Field.svelte';
@@ -23,7 +23,7 @@
      * Called with the masking settings, or with null for no masking. The form must not be submitted while `isValid` is
      * false.
      */
-    onchange: (masking: Masking | null, isValid: boolean) => void;
+    onchange: (masking: MaskingSettings | null, isValid: boolean) => void;
   };
   const { workspace = null, topics, places = null, onchange }: Props = $props();
 

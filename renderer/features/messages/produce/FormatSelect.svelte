@@ -1,13 +1,13 @@
 <!-- Selects how a key or value is encoded: as text, a number, raw bytes, or with a registry or saved schema. -->
 <script lang="ts">
   import { type SavedSchema, savedSchemaKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
-  import { encoderChoices, type PartDraft } from '../record-draft.ts';
+  import { encoderChoices, type KeyOrValueDraft } from '../record-draft.ts';
   import { schemaKindLabels } from '../../../text/schema-words.ts';
   import type { ControlProps } from '../../../ui/Field.svelte';
   import type { SubjectChoices } from './subjects-for.ts';
 
   type Props = {
-    part: PartDraft;
+    part: KeyOrValueDraft;
     subjects: SubjectChoices;
     onschema: (subject: string) => void;
     own: readonly SavedSchema[];

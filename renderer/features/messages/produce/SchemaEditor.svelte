@@ -8,11 +8,11 @@
   import { errorMessage } from '../../../../main/core/error-message.ts';
   import { getPage } from '../../../state/context.ts';
   import Segmented from '../../../ui/Segmented.svelte';
-  import type { PartDraft } from '../record-draft.ts';
+  import type { KeyOrValueDraft } from '../record-draft.ts';
   import ValueForm from './form/ValueForm.svelte';
   import type { SchemaWriter, EditorTextProblem } from './schema-writer.ts';
 
-  type Props = { part: PartDraft; schema: SchemaWriter; label: string; height: number };
+  type Props = { part: KeyOrValueDraft; schema: SchemaWriter; label: string; height: number };
   let { part = $bindable(), schema, label, height }: Props = $props();
   const { preferences } = getPage();
   const fields = $derived(schema.fieldsOf(part.message));

@@ -10,7 +10,7 @@ import {
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
-import { type HeaderDraft, type PartDraft, type RecordDraft, decodePartWithSchema } from '../record-draft.ts';
+import { type HeaderDraft, type KeyOrValueDraft, type RecordDraft, decodePartWithSchema } from '../record-draft.ts';
 import { SchemaWriter } from './schema-writer.ts';
 
 type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
@@ -43,7 +43,7 @@ async function readPart(
   draft: RecordDraft,
   findSchema: FindSchema,
   own: SavedSchema | null,
-): Promise<{ readonly part: PartDraft; readonly header: HeaderDraft | null }> {
+): Promise<{ readonly part: KeyOrValueDraft; readonly header: HeaderDraft | null }> {
   const part = draft[name];
   const unread = { part, header: null };
   if (part.given === null) return unread;

@@ -3,7 +3,7 @@ import {
   encodePartDraft,
   draftFromRecord,
   createPartDraftFromBytes,
-  emptyPart,
+  emptyKeyOrValueDraft,
   buildRecordHeaders,
   encodePart,
   type RecordDraft,
@@ -55,7 +55,12 @@ test('keeps the union branch of an edited record when another branch has the sam
 
 test('decodeRecordToDraft decodes a Protobuf value using the schema id in the payload prefix', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
-  const draft = { key: emptyPart(true), value: createPartDraftFromBytes(value, false), headers: [], partition: null };
+  const draft = {
+    key: emptyKeyOrValueDraft(true),
+    value: createPartDraftFromBytes(value, false),
+    headers: [],
+    partition: null,
+  };
   const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
   expect(shown.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   expect(shown.key.schema).toBeNull();
@@ -116,7 +121,12 @@ test('decodes a Protobuf payload without message indexes (written by kafkajs) as
 
 test('a saved schema adds no schema id to a message, but keeps an existing one', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
-  const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadSaved(saved), message: 's.B' };
+  const typed = {
+    ...emptyKeyOrValueDraft(false),
+    text: '{"s":"x"}',
+    schema: await SchemaWriter.loadSaved(saved),
+    message: 's.B',
+  };
   expect(hexOf(encodePartDraft(typed))).toBe('0a0178');
 
   const again = async (value: string): Promise<RecordDraft> => {

@@ -5,7 +5,7 @@ import type { SchemaForReading, SchemaForWriting } from '../../../../main/contra
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import { findValueRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
 import type { RandomSource } from '../../../../main/serde/generator/field-values.ts';
-import type { FormType } from '../../../../main/serde/schemas/forms/form-type.ts';
+import type { ValueFormDescription } from '../../../../main/serde/schemas/forms/form-type.ts';
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
@@ -29,7 +29,7 @@ export type Schema = Omit<SchemaForReading, 'id'> &
 export type SchemaField = SchemaForWriting['fields'][number];
 /** How a message identifies its schema: with a payload prefix (`bytes`) or a header. */
 export type SchemaIdLocation = 'bytes' | 'header';
-export type EncodedPart = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
+export type EncodedKeyOrValue = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
 type ReadValue = { readonly text: string; readonly message: string | null; readonly payload: Uint8Array };
 export type EditorTextProblem = {
   readonly from: number;
@@ -103,7 +103,7 @@ export class SchemaWriter {
    * Adds the schema id, if the schema has one, as a payload prefix or as a header, as Confluent's serializers do. A
    * header needs the schema's GUID, so the prefix is used if the registry provides none.
    */
-  named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
+  named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedKeyOrValue {
     const { messageIndexes } = this.#writer.writing(message);
     const { id, guid } = this.schema;
     const { addConfluentFraming, encodeSchemaHeader } = this.#modules.framing;
@@ -126,7 +126,7 @@ export class SchemaWriter {
     }
   }
 
-  form(message: string | null): FormType {
+  form(message: string | null): ValueFormDescription {
     return this.#modules.forms.buildFormForSchema(this.schema, message);
   }
 

@@ -4,7 +4,7 @@
   import { defaultCloneMegabytesPerSecond, type CloneSummary } from '../../../../main/contract/clone-views.ts';
   import type { ErrorResponse } from '../../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
-  import type { Masking } from '../../../../main/serde/masking/mask-rules.ts';
+  import type { MaskingSettings } from '../../../../main/serde/masking/mask-rules.ts';
   import { getPage } from '../../../state/context.ts';
   import { RequestState } from '../../../state/loaded.svelte.ts';
   import ChoiceField from '../../../ui/ChoiceField.svelte';
@@ -39,7 +39,7 @@
   let hours = $state<number | null>(1);
   let expression = $state('');
   let megabytesPerSecond = $state<number | null>(defaultCloneMegabytesPerSecond);
-  let masking = $state.raw<Masking | null>(null);
+  let masking = $state.raw<MaskingSettings | null>(null);
   let isMaskingValid = $state(true);
   let refusal = $state.raw<ErrorResponse | null>(null);
 

@@ -102,7 +102,7 @@ const brokers: RequestScenario = {
 };
 
 /** A scenario that must run before all others, while no group exists. It deletes its topic afterwards. */
-export const noGroupsScenario: RequestScenario = {
+export const beforeAnyGroupExistsScenario: RequestScenario = {
   name: 'Found by seeds: before any group',
   async run(side) {
     await side.createTopic('early');
@@ -122,4 +122,4 @@ export const noGroupsScenario: RequestScenario = {
   },
 };
 
-export const seedRegressionScenarios: readonly RequestScenario[] = [decisions, brokers];
+export const randomRequestRegressionScenarios: readonly RequestScenario[] = [decisions, brokers];

@@ -8,7 +8,7 @@ import { clusterAuthorizationScenarios } from './cluster-guests.ts';
 import { clusterScenarios } from './cluster.ts';
 import { configScenarios } from './configs.ts';
 import { controllerScenarios } from './controller.ts';
-import { noGroupsScenario, seedRegressionScenarios } from './found-by-seeds.ts';
+import { beforeAnyGroupExistsScenario, randomRequestRegressionScenarios } from './found-by-seeds.ts';
 import { resourceAuthorizationScenarios } from './guests.ts';
 import { heartbeatProtocolGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
@@ -20,11 +20,11 @@ import { threeNodeScenarios } from './three-nodes.ts';
 import { topicScenarios } from './topics.ts';
 import { transactionReadScenarios } from './transaction-reads.ts';
 import { transactionScenarios } from './transactions.ts';
-import { wireScenarios } from './wire.ts';
+import { malformedFrameScenarios } from './wire.ts';
 
 export const scenarios: readonly RequestScenario[] = [
-  noGroupsScenario,
-  ...wireScenarios,
+  beforeAnyGroupExistsScenario,
+  ...malformedFrameScenarios,
   ...produceScenarios,
   ...partitionReadScenarios,
   ...topicScenarios,
@@ -39,7 +39,7 @@ export const scenarios: readonly RequestScenario[] = [
   ...reconciliationScenarios,
   ...shareFetchScenarios,
   ...transactionReadScenarios,
-  ...seedRegressionScenarios,
+  ...randomRequestRegressionScenarios,
   ...threeNodeScenarios,
   ...resourceAuthorizationScenarios,
   ...clusterAuthorizationScenarios,

@@ -40,7 +40,7 @@ function resized(whole: Buffer, size: number): Buffer {
 const controllersOnly = [52, 53, 56, 58, 59, 62, 63, 67, 70, 73, 82];
 const gone = [4, 5, 6, 7, 71, 72];
 
-export const wireScenarios: readonly RequestScenario[] = [
+export const malformedFrameScenarios: readonly RequestScenario[] = [
   {
     name: 'The wire',
     async run(side) {

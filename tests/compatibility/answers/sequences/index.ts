@@ -3,7 +3,7 @@
 import { classicGroupSequence } from './classic-groups.ts';
 import { consumerGroupSequence } from './consumer-groups.ts';
 import { offsetExpirySequence } from './expiry.ts';
-import { logSequence } from './logs.ts';
+import { partitionLogActionSequence } from './logs.ts';
 import { quotaSequence } from './quotas.ts';
 import { shareGroupSequence } from './share-groups.ts';
 import { streamsGroupSequence } from './streams-groups.ts';
@@ -13,7 +13,7 @@ import type { SeededScenarioFactory } from './walk.ts';
 
 export const randomSequences: readonly SeededScenarioFactory[] = [
   transactionSequence,
-  logSequence,
+  partitionLogActionSequence,
   shareGroupSequence,
   classicGroupSequence,
   consumerGroupSequence,

@@ -27,7 +27,7 @@ const memberIdLengthMax = 36;
  * Whether a member id is valid for a share group. Members generate their own ids, normally UUID strings, so only the
  * length is checked.
  */
-export function isShareMemberId(memberId: string | null): memberId is string {
+export function isValidShareMemberId(memberId: string | null): memberId is string {
   return memberId !== null && memberId !== '' && memberId.length <= memberIdLengthMax;
 }
 
@@ -45,7 +45,7 @@ export function newShareGroupMember(memberId: string): ShareGroupMember {
 }
 
 /** Whether the metadata that the member reports about itself is unchanged. */
-export function isSameShareMember(a: ShareGroupMember, b: ShareGroupMember): boolean {
+export function isSameShareMemberMetadata(a: ShareGroupMember, b: ShareGroupMember): boolean {
   return (
     a.rackId === b.rackId &&
     a.clientId === b.clientId &&

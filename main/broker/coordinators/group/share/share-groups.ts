@@ -32,7 +32,7 @@ import type { ClientIdentity } from '../group-context.ts';
 import type { GroupStateMachine } from '../group-machine.ts';
 import type { GroupCoordinatorResult } from '../group-records.ts';
 import { describeShareGroup } from './share-group-description.ts';
-import { isShareMemberId } from './share-group-member.ts';
+import { isValidShareMemberId } from './share-group-member.ts';
 import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
 import { unknownTopicMessage } from './share-offsets.ts';
 import type { PartitionIndexesByTopic } from './share-topics.ts';
@@ -74,7 +74,7 @@ const invalidRequestError = {
   errorMessage: 'The server experienced an unexpected error when processing the request.',
 };
 
-export class ShareGroups {
+export class ShareGroupService {
   readonly #options: ShareGroupsOptions;
 
   constructor(options: ShareGroupsOptions) {
@@ -87,7 +87,7 @@ export class ShareGroups {
     client: ClientIdentity,
     request: ShareGroupHeartbeatRequest,
   ): Promise<Writable<ShareGroupHeartbeatResponse>> {
-    if (!isShareMemberId(request.memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
+    if (!isValidShareMemberId(request.memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const validationError = validateShareHeartbeat(request);
     if (validationError !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: validationError };
     const { groupId } = request;

@@ -26,7 +26,7 @@ import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts
 import { ClassicGroup } from '../classic-group.ts';
 import {
   metadataRefreshIntervalMs,
-  type TopicMetadataHashes,
+  type TopicMetadataHasher,
   computeGroupSubscription,
   resolveTopicIds,
   type ConsumerGroupSubscription,
@@ -34,7 +34,7 @@ import {
 import { resolveShareGroupSettings } from './share-group-config.ts';
 import {
   toMemberSubscription,
-  isSameShareMember,
+  isSameShareMemberMetadata,
   newShareGroupMember,
   type ShareGroupMember,
 } from './share-group-member.ts';
@@ -91,9 +91,9 @@ export function validateShareHeartbeat(request: ShareGroupHeartbeatRequest): str
 export class ShareHeartbeatHandler {
   readonly #context: GroupContext;
   readonly #membership: ShareMembership;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
 
-  constructor(context: GroupContext, membership: ShareMembership, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, membership: ShareMembership, hashes: TopicMetadataHasher) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
@@ -181,7 +181,7 @@ export class ShareHeartbeatHandler {
 
   /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topics changed. */
   #recordSubscription({ group, before, after, records }: MemberUpdate): boolean {
-    if (group.members.has(after.memberId) && isSameShareMember(before, after)) return false;
+    if (group.members.has(after.memberId) && isSameShareMemberMetadata(before, after)) return false;
     records.push(shareMemberRecord(group.groupId, after));
     return !areNamesEqual(before.subscribedTopicNames, after.subscribedTopicNames);
   }

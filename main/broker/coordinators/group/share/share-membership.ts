@@ -5,7 +5,7 @@ import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { createMemberTimers, withRemovalRetry } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
-import { type TopicMetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
+import { type TopicMetadataHasher, computeGroupSubscription } from '../group-subscription.ts';
 import { resolveShareGroupSettings } from './share-group-config.ts';
 import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
 import { shareGroupEpochRecord, shareMemberTombstones } from './share-group-records.ts';
@@ -13,9 +13,9 @@ import { ShareGroup } from './share-group.ts';
 
 export class ShareMembership {
   readonly #context: GroupContext;
-  readonly #hashes: TopicMetadataHashes;
+  readonly #hashes: TopicMetadataHasher;
 
-  constructor(context: GroupContext, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, hashes: TopicMetadataHasher) {
     this.#context = context;
     this.#hashes = hashes;
   }

@@ -37,9 +37,9 @@ export type PendingOffsetAlteration = {
  */
 export type PendingStateDeletion = {
   readonly partitions: PartitionIndexesByTopic;
-  readonly unknownTopics: readonly UnknownTopic[];
+  readonly unknownTopics: readonly TopicWithoutShareState[];
 };
-export type UnknownTopic = { readonly topicName: string; readonly errorMessage: string };
+export type TopicWithoutShareState = { readonly topicName: string; readonly errorMessage: string };
 
 export const unknownTopicMessage = 'This server does not host this topic-partition.';
 const nonEmptyMessage = 'The group is not empty.';
@@ -93,7 +93,7 @@ export class ShareStateOperations {
     requireEmptyGroup(group);
     const { topics } = group;
     const partitions = new Map<string, ReadonlySet<number>>();
-    const unknownTopics: UnknownTopic[] = [];
+    const unknownTopics: TopicWithoutShareState[] = [];
     for (const topicName of topicNames) {
       const topic = this.#image.topics.byName.get(topicName);
       const initialized = topic === undefined ? undefined : topics.initialized.get(topic.id);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { assignSticky, type StreamsAssignorMember } from './sticky-assignor.ts';
+import { runStickyTaskAssignor, type StreamsAssignorMember } from './sticky-assignor.ts';
 import { noTasks, toStoredTasks, type TasksByRole, type TaskSet } from './tasks.ts';
 
 const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
@@ -23,20 +23,20 @@ const standby = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[
 
 describe('active tasks', () => {
   it('are spread evenly and assigned exactly once', () => {
-    const targets = assignSticky(members(['a', 'b', 'c']), parts(7), 0);
+    const targets = runStickyTaskAssignor(members(['a', 'b', 'c']), parts(7), 0);
     const all = ['a', 'b', 'c'].map((id) => active(targets, id));
     expect(all.map(({ length }) => length).sort()).toEqual([2, 2, 3]);
     expect(all.flat().sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
   it('stay with their member when others join or leave, as far as balance allows', () => {
-    const two = assignSticky(members(['a', 'b']), parts(6), 0);
-    const three = assignSticky(members(['a', 'b', 'c'], two), parts(6), 0);
+    const two = runStickyTaskAssignor(members(['a', 'b']), parts(6), 0);
+    const three = runStickyTaskAssignor(members(['a', 'b', 'c'], two), parts(6), 0);
     for (const id of ['a', 'b']) {
       expect(active(three, id)).toHaveLength(2);
       expect(active(two, id)).toEqual(expect.arrayContaining(active(three, id)));
     }
-    const again = assignSticky(members(['a', 'c'], three), parts(6), 0);
+    const again = runStickyTaskAssignor(members(['a', 'c'], three), parts(6), 0);
     for (const id of ['a', 'c']) expect(active(again, id)).toEqual(expect.arrayContaining(active(three, id)));
     expect([...active(again, 'a'), ...active(again, 'c')].sort()).toEqual([0, 1, 2, 3, 4, 5]);
   });
@@ -46,7 +46,7 @@ describe('active tasks', () => {
       ['0', { taskCount: 6, isStateful: false }],
       ['1', { taskCount: 6, isStateful: true }],
     ]);
-    const targets = assignSticky(members(['a', 'b']), subtopologies, 1);
+    const targets = runStickyTaskAssignor(members(['a', 'b']), subtopologies, 1);
     for (const id of ['a', 'b']) {
       const { active: tasks, standby: standbys } = targets.get(id) ?? noTasks;
       expect([tasks.get('0')?.size, tasks.get('1')?.size, standbys.get('1')?.size]).toEqual([3, 3, 3]);
@@ -63,15 +63,15 @@ describe('active tasks', () => {
       ['a', of([0, 1, 2, 3], [])],
       ['c', of([], [2])],
     ]);
-    const after = assignSticky(members(['a', 'b', 'c'], before), parts(4, true), 1);
+    const after = runStickyTaskAssignor(members(['a', 'b', 'c'], before), parts(4, true), 1);
     expect(active(after, 'c')).toContain(2);
   });
 
   it('all remain assigned when one member replaces another', () => {
-    const before = assignSticky(members(['a', 'b']), parts(2, true), 1);
+    const before = runStickyTaskAssignor(members(['a', 'b']), parts(2, true), 1);
     const [lost] = active(before, 'a');
     expect(standby(before, 'b')).toEqual([lost]);
-    const after = assignSticky(members(['b', 'c'], before), parts(2, true), 1);
+    const after = runStickyTaskAssignor(members(['b', 'c'], before), parts(2, true), 1);
     expect(active(after, 'b')).toHaveLength(1);
     expect([...active(after, 'b'), ...active(after, 'c')].sort()).toEqual([0, 1]);
   });
@@ -80,7 +80,7 @@ describe('active tasks', () => {
 describe('standby tasks', () => {
   it('are placed in a different process than the active task', () => {
     const processOf = (id: string): string => id.slice(0, 1);
-    const targets = assignSticky(members(['a1', 'a2', 'b1', 'b2'], undefined, processOf), parts(8, true), 1);
+    const targets = runStickyTaskAssignor(members(['a1', 'a2', 'b1', 'b2'], undefined, processOf), parts(8, true), 1);
     const tasksOf = (process: string, which: typeof active): number[] =>
       ['1', '2'].flatMap((thread) => which(targets, process + thread)).sort();
     expect(tasksOf('a', standby)).toEqual(tasksOf('b', active));
@@ -88,9 +88,9 @@ describe('standby tasks', () => {
   });
 
   it('are not created for stateless tasks, or when there is only one process', () => {
-    const alone = assignSticky(members(['a']), parts(2, true), 2);
+    const alone = runStickyTaskAssignor(members(['a']), parts(2, true), 2);
     expect(standby(alone, 'a')).toEqual([]);
-    const stateless = assignSticky(members(['a', 'b']), parts(2), 1);
+    const stateless = runStickyTaskAssignor(members(['a', 'b']), parts(2), 1);
     expect([...standby(stateless, 'a'), ...standby(stateless, 'b')]).toEqual([]);
   });
 });

@@ -23,7 +23,7 @@ type MemberAllocation = {
 type Process = { readonly shares: MemberAllocation[]; readonly tasks: Set<string> };
 
 /** Returns the new target assignment of each member, keyed by member id. */
-export function assignSticky(
+export function runStickyTaskAssignor(
   members: readonly StreamsAssignorMember[],
   subtopologies: ReadonlyMap<string, SubtopologyTasks>,
   standbyReplicas: number,

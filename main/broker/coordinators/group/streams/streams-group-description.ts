@@ -6,7 +6,7 @@ import type { Writable } from '../../../../wire/protocol/schema.ts';
 import type { Group } from '../group-registry.ts';
 import { StreamsGroup } from './streams-group.ts';
 import { toStoredTasksByRole } from './tasks.ts';
-import type { InternalTopic, Topology } from './topology.ts';
+import type { InternalTopic, StreamsTopology } from './topology.ts';
 
 export type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
 type DescribedTopology = NonNullable<DescribedStreamsGroup['topology']>;
@@ -60,7 +60,7 @@ function describedTopology({ topology, configured }: StreamsGroup): DescribedTop
   return topology === null ? null : describeUnresolvedTopology(topology);
 }
 
-function describeUnresolvedTopology({ epoch, subtopologies }: Topology): DescribedTopology {
+function describeUnresolvedTopology({ epoch, subtopologies }: StreamsTopology): DescribedTopology {
   return {
     epoch,
     subtopologies: [...subtopologies]

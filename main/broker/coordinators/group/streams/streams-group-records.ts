@@ -3,7 +3,7 @@
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { toMemberMetadataValue, streamsMemberStateCode, type StreamsGroupMember } from './streams-group-member.ts';
 import { toStoredTasks, toStoredTasksByRole, type TaskEpochs, type TasksByRole } from './tasks.ts';
-import type { Topology } from './topology.ts';
+import type { StreamsTopology } from './topology.ts';
 
 const valueVersion = 0;
 const tombstone = { valueVersion: -1, value: null } as const;
@@ -37,7 +37,7 @@ export function streamsMemberRecord(groupId: string, member: StreamsGroupMember)
   };
 }
 
-export function streamsTopologyRecord(groupId: string, value: Topology): GroupCoordinatorRecord {
+export function streamsTopologyRecord(groupId: string, value: StreamsTopology): GroupCoordinatorRecord {
   return { name: 'StreamsGroupTopology', key: { groupId }, valueVersion, value };
 }
 

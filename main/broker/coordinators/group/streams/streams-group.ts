@@ -29,13 +29,13 @@ import {
   type ConfiguredTopology,
   subtopologyForTopic,
   listRequiredTopics,
-  type Topology,
+  type StreamsTopology,
   subtopologyInputTopics,
 } from './topology.ts';
 
 export type StreamsGroupState = 'Empty' | 'NotReady' | 'Assigning' | 'Reconciling' | 'Stable';
 
-export type StreamsRecord = Extract<GroupCoordinatorRecord, { name: `StreamsGroup${string}` }>;
+export type StreamsGroupRecord = Extract<GroupCoordinatorRecord, { name: `StreamsGroup${string}` }>;
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
@@ -56,7 +56,7 @@ export class StreamsGroup {
   /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
-  topology: Topology | null = null;
+  topology: StreamsTopology | null = null;
   // ── not persisted ──
   /** The topology resolved against this cluster's topics, or null if that has not been done yet. */
   configured: ConfiguredTopology | null = null;
@@ -215,7 +215,7 @@ export class StreamsGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: StreamsRecord): ReplayUndoCallback {
+  apply(record: StreamsGroupRecord): ReplayUndoCallback {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
         const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } =

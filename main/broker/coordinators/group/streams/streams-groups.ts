@@ -16,7 +16,7 @@ export type StreamsGroupsOptions = {
   readonly partitionFor: (groupId: string) => number;
 };
 
-export class StreamsGroups {
+export class StreamsGroupService {
   readonly #options: StreamsGroupsOptions;
 
   constructor(options: StreamsGroupsOptions) {

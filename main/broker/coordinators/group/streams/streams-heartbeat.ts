@@ -15,7 +15,7 @@ import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
-import { metadataRefreshIntervalMs, type TopicMetadataHashes } from '../group-subscription.ts';
+import { metadataRefreshIntervalMs, type TopicMetadataHasher } from '../group-subscription.ts';
 import { isSameStreamsMemberMetadata, newStreamsGroupMember, type StreamsGroupMember } from './streams-group-member.ts';
 import {
   streamsAssignmentRecord,
@@ -27,7 +27,7 @@ import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMembership } from './streams-membership.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
-import { type StreamsTargetAssignment, StreamsTargetAssignments } from './streams-targets.ts';
+import { type StreamsTargetAssignment, StreamsTargetAssignmentManager } from './streams-targets.ts';
 import { isTaskSubset, areTasksWithEpochsEqual, toStoredTasksByRole, toTaskSet, type TasksByRole } from './tasks.ts';
 import {
   configureTopology,
@@ -36,7 +36,7 @@ import {
   listRequiredTopics,
   isSameTopology,
   StreamsStatusCode,
-  type Topology,
+  type StreamsTopology,
 } from './topology.ts';
 import { listPartitionsByUserEndpoint } from './user-endpoints.ts';
 
@@ -54,14 +54,14 @@ type Request = StreamsGroupHeartbeatRequest;
 export class StreamsHeartbeatHandler {
   readonly #context: GroupContext;
   readonly #membership: StreamsMembership;
-  readonly #hashes: TopicMetadataHashes;
-  readonly #targets: StreamsTargetAssignments;
+  readonly #hashes: TopicMetadataHasher;
+  readonly #targets: StreamsTargetAssignmentManager;
 
-  constructor(context: GroupContext, membership: StreamsMembership, hashes: TopicMetadataHashes) {
+  constructor(context: GroupContext, membership: StreamsMembership, hashes: TopicMetadataHasher) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
-    this.#targets = new StreamsTargetAssignments(context);
+    this.#targets = new StreamsTargetAssignmentManager(context);
   }
 
   /**
@@ -139,7 +139,7 @@ export class StreamsHeartbeatHandler {
 
   #newEpochIfDue(
     progress: StreamsMemberUpdate,
-    requested: Topology | null,
+    requested: StreamsTopology | null,
     reported: TasksByRole | null,
     configs: ReadonlyMap<string, string>,
   ): { epoch: number; configured: ConfiguredTopology } {
@@ -170,7 +170,10 @@ export class StreamsHeartbeatHandler {
    * Returns the group's topology, which the first member sets. A member with an older topology epoch gets the status
    * STALE_TOPOLOGY. A different topology with the same or a newer epoch is rejected.
    */
-  #topologyAfter({ group, after, records, status }: StreamsMemberUpdate, requested: Topology | null): Topology {
+  #topologyAfter(
+    { group, after, records, status }: StreamsMemberUpdate,
+    requested: StreamsTopology | null,
+  ): StreamsTopology {
     const { groupId, topology } = group;
     if (topology === null) {
       // This cannot happen: request validation requires a topology from every joining member.
@@ -189,7 +192,7 @@ export class StreamsHeartbeatHandler {
   }
 
   /** Resolves the topology against the cluster's topics. The result is cached until those topics change. */
-  #configure(group: StreamsGroup, topology: Topology): { configured: ConfiguredTopology; metadataHash: bigint } {
+  #configure(group: StreamsGroup, topology: StreamsTopology): { configured: ConfiguredTopology; metadataHash: bigint } {
     const { clock, image } = this.#context;
     const known = group.topology === null ? null : group.configured;
     if (known !== null && clock.wallMs() < group.metadataRefreshAtMs) {

@@ -27,7 +27,7 @@ export type TaskOwnershipLookup = {
   readonly isStandbyAt: (subtopologyId: string, partition: number, processId: string) => boolean;
 };
 
-export type StreamsReconcileInput = {
+export type StreamsReconciliationInput = {
   readonly member: StreamsGroupMember;
   readonly targetEpoch: number;
   readonly target: TasksByRole;
@@ -37,7 +37,7 @@ export type StreamsReconcileInput = {
 };
 
 /** Returns the member after one reconciliation step. The result may be a new object even if no field has changed. */
-export function reconcileTasks(input: StreamsReconcileInput): StreamsGroupMember {
+export function reconcileTasks(input: StreamsReconciliationInput): StreamsGroupMember {
   const { member, targetEpoch, reported } = input;
   switch (member.state) {
     case 'stable':
@@ -65,7 +65,7 @@ type Difference<Kept> = {
   readonly isWaiting: boolean;
 };
 
-function advance({ member, targetEpoch, target, holders, reported }: StreamsReconcileInput, memberEpoch: number) {
+function advance({ member, targetEpoch, target, holders, reported }: StreamsReconciliationInput, memberEpoch: number) {
   const { processId, assigned } = member;
   const active = epochDifference(
     assigned.active,

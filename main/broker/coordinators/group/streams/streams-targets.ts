@@ -5,7 +5,7 @@
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
-import { assignSticky } from './sticky-assignor.ts';
+import { runStickyTaskAssignor } from './sticky-assignor.ts';
 import { resolveStreamsGroupSettings, type StreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsTargetAssignmentEpochRecord, streamsTargetAssignmentRecord } from './streams-group-records.ts';
@@ -27,7 +27,7 @@ const isTooSoon: StreamsHeartbeatStatus = {
   statusDetail: 'Assignment delayed due to the configured assignment interval.',
 };
 
-export class StreamsTargetAssignments {
+export class StreamsTargetAssignmentManager {
   readonly #context: GroupContext;
 
   constructor(context: GroupContext) {
@@ -111,7 +111,7 @@ export class StreamsTargetAssignments {
       target: group.targetOf(memberId),
     }));
     const targets = isReady
-      ? assignSticky(sharing, subtopologies, Number(configs.get(standbyConfig) ?? 0))
+      ? runStickyTaskAssignor(sharing, subtopologies, Number(configs.get(standbyConfig) ?? 0))
       : new Map(sorted.map(({ memberId }) => [memberId, noTasks]));
     const records: GroupCoordinatorRecord[] = [];
     for (const [memberId, target] of targets) {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
-import { configureTopology, isSameTopology, type Topology } from './topology.ts';
+import { configureTopology, isSameTopology, type StreamsTopology } from './topology.ts';
 
-type Part = Partial<Topology['subtopologies'][number]>;
+type Part = Partial<StreamsTopology['subtopologies'][number]>;
 
-function topologyOf(...parts: Part[]): Topology {
+function topologyOf(...parts: Part[]): StreamsTopology {
   return {
     epoch: 0,
     subtopologies: parts.map((part, index) => ({
@@ -28,7 +28,7 @@ function joined(sources: readonly number[], repartition: readonly number[]) {
   return { sourceTopics: [...sources], sourceTopicRegex: [], repartitionSourceTopics: [...repartition] };
 }
 
-function configured(topology: Topology, topics: Readonly<Record<string, number>>) {
+function configured(topology: StreamsTopology, topics: Readonly<Record<string, number>>) {
   const harness = new GroupHarness();
   harness.createTopics(topics);
   return configureTopology(topology, harness.image);

@@ -6,8 +6,8 @@ import type { StreamsGroupTopologyValue } from '../../../../wire/protocol/messag
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 
-export type Topology = StreamsGroupTopologyValue;
-type Subtopology = Topology['subtopologies'][number];
+export type StreamsTopology = StreamsGroupTopologyValue;
+type Subtopology = StreamsTopology['subtopologies'][number];
 type TopicInfo = Subtopology['stateChangelogTopics'][number];
 
 /** Status codes in StreamsGroupHeartbeat responses. */
@@ -64,7 +64,7 @@ class Misconfigured extends Error {
 const namesShownMax = 3;
 
 /** Returns the source, repartition source and changelog topics, all of which must exist before the topology can run. */
-export function listRequiredTopics({ subtopologies }: Topology): Set<string> {
+export function listRequiredTopics({ subtopologies }: StreamsTopology): Set<string> {
   const names = new Set<string>();
   for (const { sourceTopics, repartitionSourceTopics, stateChangelogTopics } of subtopologies) {
     for (const name of sourceTopics) names.add(name);
@@ -74,7 +74,7 @@ export function listRequiredTopics({ subtopologies }: Topology): Set<string> {
 }
 
 /** Returns the id of the subtopology that reads a topic, or null if none does. */
-export function subtopologyForTopic({ subtopologies }: Topology, topic: string): string | null {
+export function subtopologyForTopic({ subtopologies }: StreamsTopology, topic: string): string | null {
   const found = subtopologies.find(
     ({ sourceTopics, repartitionSourceTopics }) =>
       sourceTopics.includes(topic) || repartitionSourceTopics.some(({ name }) => name === topic),
@@ -82,13 +82,13 @@ export function subtopologyForTopic({ subtopologies }: Topology, topic: string):
   return found?.subtopologyId ?? null;
 }
 
-export function subtopologyInputTopics({ subtopologies }: Topology, subtopologyId: string): string[] {
+export function subtopologyInputTopics({ subtopologies }: StreamsTopology, subtopologyId: string): string[] {
   const found = subtopologies.find((each) => each.subtopologyId === subtopologyId);
   return found === undefined ? [] : [...found.sourceTopics, ...found.repartitionSourceTopics.map(({ name }) => name)];
 }
 
-export function isSameTopology(a: Topology, b: Topology): boolean {
-  const sorted = ({ epoch, subtopologies }: Topology): string =>
+export function isSameTopology(a: StreamsTopology, b: StreamsTopology): boolean {
+  const sorted = ({ epoch, subtopologies }: StreamsTopology): string =>
     JSON.stringify([epoch, [...subtopologies].sort((x, y) => (x.subtopologyId < y.subtopologyId ? -1 : 1))]);
   return sorted(a) === sorted(b);
 }
@@ -97,7 +97,7 @@ export function isSameTopology(a: Topology, b: Topology): boolean {
  * Resolves the topology against the topics in `image`. Missing or wrongly partitioned topics are reported in the
  * result's `problem`. A structural error, such as a subtopology without source topics, throws STREAMS_INVALID_TOPOLOGY.
  */
-export function configureTopology(topology: Topology, image: MetadataImage): ConfiguredTopology {
+export function configureTopology(topology: StreamsTopology, image: MetadataImage): ConfiguredTopology {
   const { epoch } = topology;
   try {
     refuseMissingSources(topology, image);
@@ -123,7 +123,7 @@ export function configureTopology(topology: Topology, image: MetadataImage): Con
   }
 }
 
-function refuseMissingSources({ subtopologies }: Topology, image: MetadataImage): void {
+function refuseMissingSources({ subtopologies }: StreamsTopology, image: MetadataImage): void {
   const missing = new Set<string>();
   for (const { sourceTopics } of subtopologies) {
     for (const name of sourceTopics) if (!image.topics.byName.has(name)) missing.add(name);
@@ -135,7 +135,7 @@ function refuseMissingSources({ subtopologies }: Topology, image: MetadataImage)
 
 // ── partition counts of internal topics ──
 
-function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage): Counts {
+function decidePartitionCounts({ subtopologies }: StreamsTopology, image: MetadataImage): Counts {
   const counts: Counts = new Map();
   const countOf = (topic: string): number | null =>
     image.topics.byName.get(topic)?.partitions.size ?? counts.get(topic) ?? null;

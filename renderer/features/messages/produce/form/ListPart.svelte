@@ -6,7 +6,7 @@
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
   import {
     initialFormValue,
-    type FormType,
+    type ValueFormDescription,
     needsWideLayout,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
@@ -17,7 +17,7 @@
   import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
-    items: () => FormType;
+    items: () => ValueFormDescription;
     value: readonly Json[];
     label: string;
     problem: ValuePath | null;

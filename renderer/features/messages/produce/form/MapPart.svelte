@@ -3,7 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
   import type { Json, JsonObject } from '../../../../../main/serde/json/json-tree.ts';
-  import { initialFormValue, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type ValueFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
@@ -11,7 +11,7 @@
   import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
-    items: () => FormType;
+    items: () => ValueFormDescription;
     value: JsonObject;
     label: string;
     problem: ValuePath | null;
