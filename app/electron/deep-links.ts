@@ -1,5 +1,5 @@
-// Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and opened files into routes of the page. A
-// link may only navigate and must never trigger an action, because any web page can get the user to click one.
+// Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and opened files into routes of the page.
+// A link may only navigate and must never trigger an action, because any web page can get the user to click one.
 
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 

@@ -20,7 +20,10 @@ export class QuorumTracker {
   readonly #onHighWatermark: (highWatermark: number) => void;
   readonly #onOverlappingChange: (message: string) => void;
 
-  /** `onOverlappingChange` is called if a leader changes the voters while its previous voter change is still uncommitted. */
+  /**
+   * `onOverlappingChange` is called if a leader changes the voters while its previous voter change is still
+   * uncommitted.
+   */
   constructor(onHighWatermark: (highWatermark: number) => void, onOverlappingChange: (message: string) => void) {
     this.#onHighWatermark = onHighWatermark;
     this.#onOverlappingChange = onOverlappingChange;

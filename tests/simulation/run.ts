@@ -24,7 +24,7 @@ const { values } = parseArgs({
 
 const strayErrors: string[] = [];
 process.on('unhandledRejection', (error) => {
-  // NodeStopped is expected. It is thrown when an async function resumes after its simulated node has stopped.
+  // NodeStoppedError is expected. It is thrown when an async function resumes after its simulated node has stopped.
   if (error instanceof NodeStoppedError) return;
   strayErrors.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });

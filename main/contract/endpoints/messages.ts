@@ -75,7 +75,7 @@ const partPlan = [
   }),
   v.object({ kind: v.literal('template'), template: schemaFileText }),
 ] as const;
-/** Describes the messages to generate. See `MessagePlan` in main/serde/generator/message-generator.ts. */
+/** Describes the messages to generate. See `MessageGenerationPlan` in main/serde/generator/message-generator.ts. */
 const messagePlan = v.object({
   value: v.variant('kind', [...partPlan]),
   key: v.variant('kind', [

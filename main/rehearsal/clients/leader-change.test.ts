@@ -24,7 +24,7 @@ async function start(failsAfterAppend: boolean) {
 }
 
 test.each([false, true])(
-  'ClientProducer sets mayBeWritten only if the leader appended the batch (appended: %s)',
+  'BatchingProducer sets mayBeWritten only if the leader appended the batch (appended: %s)',
   async (appended) => {
     const { world, options } = await start(appended);
     const durable = findProducerPreset('durable')?.settings as ProducerSettings;

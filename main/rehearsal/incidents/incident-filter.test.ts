@@ -82,7 +82,7 @@ test("shows a broker's true state again after it has been restarted", async () =
   expect(incidentFilter.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
-test('removeFrozenMarks removes "frozen" events from a client timeline', () => {
+test('removeClientFreezeEvents removes "frozen" events from a client timeline', () => {
   const baseMark = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
   const marks = removeClientFreezeEvents([
     { ...baseMark, kind: 'error' },

@@ -11,7 +11,7 @@ import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
  * catches and ignores it.
  */
 export class NodeStoppedError extends Error {
-  override readonly name = 'NodeStopped';
+  override readonly name = 'NodeStoppedError';
 }
 
 /**

@@ -95,7 +95,7 @@ describe('virtual time', () => {
       clock.soon(double);
     };
     clock.soon(double);
-    await expect(world.run(1)).rejects.toThrow('more than 100 events wait');
+    await expect(world.run(1)).rejects.toThrow('more than 100 events are pending');
   });
 
   it('reports the seed and the elapsed time when runUntil times out', async () => {

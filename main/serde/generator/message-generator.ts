@@ -52,7 +52,7 @@ type MakePart = (
 /**
  * Returns a function that generates the message with a given index. `randomOf` must return the same random sequence for
  * the same arguments. Throws InvalidSchema if the plan is unusable. The returned function can throw InvalidSchema or
- * ValueProblem.
+ * SchemaValueError.
  */
 export function createMessageGenerator(
   plan: MessageGenerationPlan,

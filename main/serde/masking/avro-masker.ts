@@ -17,8 +17,8 @@ const depthMax = 400;
 const itemsMax = 1_000_000;
 
 /**
- * Masks an Avro payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not match
- * the schema.
+ * Masks an Avro payload, which must not include Confluent's framing. Throws SchemaDecodeError if the payload does not
+ * match the schema.
  */
 export function maskAvro(masks: ScalarMasker, type: AvroType, payload: Uint8Array, cursor: MaskPathCursor): Uint8Array {
   // If the whole schema is `bytes`, Confluent's serializers write the payload without Avro's length prefix.

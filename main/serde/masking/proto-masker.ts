@@ -40,8 +40,8 @@ export class ProtoMasker {
   }
 
   /**
-   * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not
-   * match the type, and Unmaskable if it cannot be masked safely.
+   * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaDecodeError if the payload does
+   * not match the type, and Unmaskable if it cannot be masked safely.
    */
   mask(payload: Uint8Array, type: MessageType, cursor: MaskPathCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');

@@ -5,7 +5,7 @@ import { decodeUtf8, encodeHex } from '../../core/bytes.ts';
 
 /** Thrown when bytes do not match the schema. */
 export class SchemaDecodeError extends Error {
-  override readonly name = 'SchemaProblem';
+  override readonly name = 'SchemaDecodeError';
 }
 
 const shortTextBytes = 48;

@@ -100,8 +100,8 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
 const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
 
 /**
- * Parses JSON text and encodes it. Throws JsonProblem for invalid JSON, and ValueProblem if the value does not match
- * the schema.
+ * Parses JSON text and encodes it. Throws JsonProblem for invalid JSON, and SchemaValueError if the value does not
+ * match the schema.
  */
 export function encodeJsonText(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {
   return writer.write(parseJson(json));

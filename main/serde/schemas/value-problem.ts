@@ -5,7 +5,7 @@ import { printJson, type Json, JsonNumber } from '../json/json-tree.ts';
 export type ValuePath = readonly (string | number)[];
 
 export class SchemaValueError extends Error {
-  override readonly name = 'ValueProblem';
+  override readonly name = 'SchemaValueError';
   readonly path: ValuePath;
   /** The error message without the path. */
   readonly reason: string;
@@ -46,7 +46,7 @@ export class PathTracker {
     return result;
   }
 
-  /** Runs `write` and returns its ValueProblem, or null if it succeeds. */
+  /** Runs `write` and returns its SchemaValueError, or null if it succeeds. */
   attempt(write: () => void): SchemaValueError | null {
     const depth = this.#path.length;
     try {

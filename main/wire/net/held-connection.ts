@@ -13,7 +13,8 @@ export class UnadmittedConnection implements Connection {
   #end: { readonly reason: Error | null } | null = null;
 
   /**
-   * Wraps an accepted connection. `onClosedWhileWaiting` is called if the connection closes while it is still waiting for admission.
+   * Wraps an accepted connection. `onClosedWhileWaiting` is called if the connection closes while it is still waiting
+   * for admission.
    */
   constructor(connection: Connection, onClosedWhileWaiting: () => void) {
     this.#connection = connection;

@@ -30,7 +30,7 @@ export class RequestRefused extends Error {
  * treated as a handler failure.
  */
 export class CloseConnectionSignal extends Error {
-  override readonly name = 'CloseConnection';
+  override readonly name = 'CloseConnectionSignal';
 }
 
 /** The origin of a request: a connection, or an Envelope forwarded by another node. */

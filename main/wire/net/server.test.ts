@@ -375,7 +375,7 @@ describe('handler failures', () => {
     }
   });
 
-  it('a handler that throws CloseConnection closes the connection without reporting an error', async () => {
+  it('a handler that throws CloseConnectionSignal closes the connection without reporting an error', async () => {
     const { server, problems } = await start({
       produce: () => {
         throw new CloseConnectionSignal('acks=0 failed');

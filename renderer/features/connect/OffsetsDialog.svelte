@@ -1,4 +1,6 @@
-<!-- Changes a stopped connector's offsets: a field per partition for a sink, and the plugin's own JSON for a source. -->
+<!--
+  Changes a stopped connector's offsets: a field per partition for a sink, and the plugin's own JSON for a source.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ConnectorOffset } from '../../../main/contract/connect-views.ts';

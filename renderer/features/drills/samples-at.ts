@@ -9,8 +9,8 @@ import type { DrillSample } from '../../../main/contract/drill-views.ts';
 const ageMsMax = 300;
 
 /**
- * Returns the index of the latest sample at or before each time, or null if there is no recent one. Both inputs must be sorted by
- * time.
+ * Returns the index of the latest sample at or before each time, or null if there is no recent one. Both inputs must be
+ * sorted by time.
  */
 export function sampleIndexesAt(times: readonly number[], samples: readonly DrillSample[]): readonly (number | null)[] {
   let next = 0;

@@ -46,7 +46,9 @@ function within(fromMs: number, widthMs: number, lengthMs: number): TimeWindow {
   return { fromMs: begin, toMs: Math.round(begin + widthMs) };
 }
 
-/** Returns the length of a run's axis. It is at least one second, so that it does not rescale rapidly as a run starts. */
+/**
+ * Returns the length of a run's axis. It is at least one second, so that it does not rescale rapidly as a run starts.
+ */
 export function axisLengthMs(elapsedMs: number): number {
   return Math.max(1000, elapsedMs);
 }

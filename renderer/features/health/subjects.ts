@@ -1,4 +1,5 @@
-// The rows of the Health screen's lists: the topics, partitions, groups and brokers that a finding or an outage affects.
+// The rows of the Health screen's lists: the topics, partitions, groups and brokers that a finding or an outage
+// affects.
 
 import type { Finding } from '../../../main/contract/findings.ts';
 import type { StoppedGroup } from '../../../main/contract/outage/group-outcome.ts';

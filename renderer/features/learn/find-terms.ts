@@ -14,8 +14,8 @@ const spellingsOf = ({ name, aliases }: GlossaryTerm): readonly string[] =>
 const termsBySpelling = new Map(glossary.flatMap((term) => spellingsOf(term).map((each) => [each, term] as const)));
 
 /**
- * Longer spellings come first, so that "leader epoch" wins over "leader". A word inside a longer name, such as the topic
- * `my-transactions` or the config `segment.bytes`, does not match.
+ * Longer spellings come first, so that "leader epoch" wins over "leader". A word inside a longer name, such as the
+ * topic `my-transactions` or the config `segment.bytes`, does not match.
  */
 const alternatives = [...termsBySpelling.keys(), ...otherSenses]
   .toSorted((a, b) => b.length - a.length)

@@ -46,8 +46,8 @@ export type ClientBehavior = {
    */
   readonly staleMs: number | null;
   /**
-   * The longest time without a successful request of the client's main API (see `mainApiCandidates`). Null if the client neither
-   * produces nor fetches.
+   * The longest time without a successful request of the client's main API (see `mainApiCandidates`). Null if the
+   * client neither produces nor fetches.
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */

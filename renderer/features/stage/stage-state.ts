@@ -8,7 +8,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 
 export type DiagramStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
-/** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
+/** An event of a drill's client, with its time on the same clock as `ClusterDiagramInput.nowMs`. */
 export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
   readonly monotonicMs: number;
 };

@@ -133,13 +133,13 @@ test('an outdated report from the leader does not lower the high watermark repor
   });
 });
 
-test('describeStage omits log end offsets and follower epochs for an external cluster', () => {
+test('describeDiagramAsText omits log end offsets and follower epochs for an external cluster', () => {
   const text = describeDiagramAsText({ ...stageOf({}), isExternal: true }).join(' ');
   expect(text).toContain('orders-0: Leader, epoch 0, high watermark 100.');
   expect(text).toContain('orders-0: Follower.');
   expect(text).not.toContain('log end');
 });
 
-test('describeStage labels unidentified producers as "Producers"', () => {
+test('describeDiagramAsText labels unidentified producers as "Producers"', () => {
   expect(describeDiagramAsText(stageOf({}))[0]).toMatch(/^Producers: /);
 });

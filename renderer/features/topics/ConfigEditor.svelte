@@ -23,7 +23,8 @@
   const checkAfterMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
   /**
-   * `validationError` is the error from validating while the user types. `refused` is the error from the last attempt to save.
+   * `validationError` is the error from validating while the user types. `refused` is the error from the last attempt
+   * to save.
    */
   let validationError = $state.raw<ErrorResponse | null>(null);
   let refused = $state.raw<ErrorResponse | null>(null);

@@ -218,7 +218,7 @@ type Values = Readonly<Record<string, unknown>>;
 const lengthDelimited = 2;
 const depthMax = 100;
 
-/** Decodes a FileDescriptorProto. Throws SchemaProblem if the bytes are not a descriptor. */
+/** Decodes a FileDescriptorProto. Throws SchemaDecodeError if the bytes are not a descriptor. */
 export function decodeFileDescriptor(bytes: Uint8Array): Descriptor<'file'> {
   return read('file', bytes, 0) as Descriptor<'file'>;
 }

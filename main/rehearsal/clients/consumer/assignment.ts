@@ -31,8 +31,8 @@ export class AssignmentState {
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
   /**
-   * The new assignment while `assign` is still applying it or after `assign` has failed, and null otherwise. `retryPending`
-   * tries it again.
+   * The new assignment while `assign` is still applying it or after `assign` has failed, and null otherwise.
+   * `retryPending` tries it again.
    */
   #pending: readonly number[] | null = null;
 

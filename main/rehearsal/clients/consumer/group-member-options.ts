@@ -1,4 +1,5 @@
-// The configuration of one consumer in a drill, and the callbacks through which it reports to its GroupLoad.
+// The configuration of one consumer in a drill, and the callbacks through which it reports to its
+// ConsumerGroupWorkload.
 
 import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';

@@ -17,7 +17,7 @@ const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
   },
 );
 
-/** Decodes one CBOR value. Throws SchemaProblem if the bytes are invalid. */
+/** Decodes one CBOR value. Throws SchemaDecodeError if the bytes are invalid. */
 export function readCbor(bytes: Uint8Array): unknown {
   return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, rejectDuplicateMapKeys: true, tags }));
 }

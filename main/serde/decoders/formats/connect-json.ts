@@ -16,8 +16,8 @@ const avroKinds: ReadonlyMap<Json | undefined, string> = new Map([
 ]);
 
 /**
- * Decodes the payload of a Kafka Connect JSON envelope with the envelope's schema. Throws SchemaProblem if the JSON is
- * not such an envelope.
+ * Decodes the payload of a Kafka Connect JSON envelope with the envelope's schema. Throws SchemaDecodeError if the JSON
+ * is not such an envelope.
  */
 export function readConnectJson(envelope: Json): unknown {
   if (!isObject(envelope) || !envelope.has('schema') || !envelope.has('payload')) {

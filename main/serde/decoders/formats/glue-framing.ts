@@ -22,7 +22,8 @@ export function hasGlueFraming(bytes: Uint8Array): boolean {
 }
 
 /**
- * Strips the AWS Glue header and decompresses the payload if necessary. Throws SchemaProblem if decompression fails.
+ * Strips the AWS Glue header and decompresses the payload if necessary. Throws SchemaDecodeError if decompression
+ * fails.
  */
 export function parseGlueFraming(bytes: Uint8Array): { readonly payload: Uint8Array; readonly note: string } {
   const id = formatUuid(bytes.subarray(2, headerBytes));

@@ -11,7 +11,7 @@ const options: DecoderOptions = {
   extensionCodec: { tryToEncode: () => null, decode: readExtension },
 };
 
-/** Decodes one MessagePack value. Throws SchemaProblem if the bytes are invalid. */
+/** Decodes one MessagePack value. Throws SchemaDecodeError if the bytes are invalid. */
 export function readMessagePack(bytes: Uint8Array): unknown {
   if (!isMessagePack(bytes)) throw new SchemaDecodeError('not MessagePack: the bytes are not exactly one value');
   // The library returns plain objects, which would reorder numeric keys and merge 1 with "1". Each key is therefore

@@ -30,7 +30,7 @@ type NamedBranches = 'none' | 'alike' | 'all';
 type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
 
 /**
- * Compiles a schema into a function that decodes Avro bytes. That function throws SchemaProblem if the bytes do not
+ * Compiles a schema into a function that decodes Avro bytes. That function throws SchemaDecodeError if the bytes do not
  * match the schema.
  */
 export function createAvroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {

@@ -33,8 +33,8 @@ import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from './logic
 import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 /**
- * Compiles a schema into a function that encodes JSON as Avro. That function throws ValueProblem if a value does not
- * match the schema.
+ * Compiles a schema into a function that encodes JSON as Avro. That function throws SchemaValueError if a value does
+ * not match the schema.
  */
 export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {

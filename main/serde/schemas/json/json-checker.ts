@@ -8,7 +8,7 @@ import { SchemaValueError, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
 /**
- * Compiles a JSON Schema into a function that throws ValueProblem for an invalid value. An invalid schema causes
+ * Compiles a JSON Schema into a function that throws SchemaValueError for an invalid value. An invalid schema causes
  * InvalidSchema, either here or when the function is called.
  */
 export function createJsonSchemaValidator(text: string): (value: Json) => void {

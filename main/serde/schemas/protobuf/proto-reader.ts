@@ -45,7 +45,9 @@ export class ProtoReader {
     this.#types = types;
   }
 
-  /** Decodes a message that starts at byte `from`. Throws SchemaProblem if the bytes do not match the message type. */
+  /**
+   * Decodes a message that starts at byte `from`. Throws SchemaDecodeError if the bytes do not match the message type.
+   */
   read(bytes: Uint8Array, from: number, type: MessageType): unknown {
     return this.#message(new ByteReader(bytes, from), type);
   }

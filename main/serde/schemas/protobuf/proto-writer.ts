@@ -22,8 +22,8 @@ import { groupWireTypes } from './proto-guess.ts';
 import { hasSpecialJsonForm, scalarOfWrapperType, wireTypeOf } from './proto-reader.ts';
 
 /**
- * Returns a function that encodes JSON as the given message type. That function throws ValueProblem if a value does not
- * match the type.
+ * Returns a function that encodes JSON as the given message type. That function throws SchemaValueError if a value does
+ * not match the type.
  */
 export function createProtoWriter(
   types: ProtoMessageTypes,
@@ -297,8 +297,8 @@ function valueField(value: Json): string {
 }
 
 /**
- * Splits nanoseconds into the fields `seconds` and `nanos`. In a Timestamp (`isTimestamp`), nanos is never negative. In a
- * Duration, both fields have the same sign.
+ * Splits nanoseconds into the fields `seconds` and `nanos`. In a Timestamp (`isTimestamp`), nanos is never negative. In
+ * a Duration, both fields have the same sign.
  */
 function secondsAndNanos(nanoseconds: bigint, isTimestamp = false): JsonObject {
   const rest = nanoseconds % nanosecondsPerSecond;

@@ -5,7 +5,7 @@ import type { CompressionType } from '../compression-type.ts';
  * Retry after `await prepareCompression(error.codec)`.
  */
 export class CodecNotLoadedError extends Error {
-  override readonly name = 'CodecNotLoaded';
+  override readonly name = 'CodecNotLoadedError';
   readonly codec: CompressionType;
   constructor(codec: CompressionType) {
     super(`${codec} is not loaded yet`);

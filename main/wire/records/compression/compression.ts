@@ -33,7 +33,7 @@ export async function prepareCompression(type: CompressionType = 'zstd'): Promis
 
 /**
  * Decompresses a batch's records. Throws RecordsError with INVALID_RECORD for a corrupt stream, or MESSAGE_TOO_LARGE if
- * the output exceeds the limit. Throws CodecNotLoaded if zstd is needed but not loaded yet.
+ * the output exceeds the limit. Throws CodecNotLoadedError if zstd is needed but not loaded yet.
  *
  * Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output limit.
  */

@@ -1,7 +1,7 @@
 // Thrown by a codec when its output would exceed the caller's limit. `decompress` converts it to a RecordsError.
 
 export class OutputTooLargeError extends Error {
-  override readonly name = 'OutputTooLarge';
+  override readonly name = 'OutputTooLargeError';
   constructor(outputBytesMax: number) {
     super(`more than ${outputBytesMax} bytes`);
   }
