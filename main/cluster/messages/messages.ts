@@ -70,7 +70,7 @@ export class MessageEndpointHandlers {
   /** Loads the generator on first use, because most clusters never need it. */
   #generator(): Promise<GeneratedMessageProducer> {
     this.#generated ??= import('./generated-messages.ts').then(
-      (module) => new module.GeneratedMessages(this.#producer, this.#clock),
+      (module) => new module.GeneratedMessageProducer(this.#producer, this.#clock),
     );
     return this.#generated;
   }

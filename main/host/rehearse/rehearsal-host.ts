@@ -114,9 +114,9 @@ export class RehearsalHost {
     const record = this.#view?.[run] ?? null;
     if (record === null) throw new ClusterError('UNKNOWN_RUN', 'there is no such rehearsal', 'run it again');
     const { renderHtmlReport } = await import('../../rehearsal/drills/report/html-report.ts');
-    const { readReportPlayer } = await import('../../rehearsal/drills/report/replay.ts');
+    const { readReportReplayScript } = await import('../../rehearsal/drills/report/replay.ts');
     const { runtime, catalogDirectory } = this.#options;
-    const text = renderHtmlReport(record, readReportPlayer(runtime.disk, catalogDirectory));
+    const text = renderHtmlReport(record, readReportReplayScript(runtime.disk, catalogDirectory));
     return { fileName: `${record.runId}.html`, text };
   }
 }
