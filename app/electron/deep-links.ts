@@ -24,8 +24,8 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
-  // Reject links that embed a project file. The app's dialog would offer to create a cluster from it without showing
-  // its text, which is safe only for a file that the user chose.
+  // Reject links that embed a project file. The app offers to create a cluster without showing the file's text, so the
+  // file must be one that the user chose.
   if (url.searchParams.has('projectFile')) return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;

@@ -63,7 +63,7 @@ test('a short password is redacted only where it appears as a whole word', () =>
   expect(createSecretRedactor({ password: 'ab' }, hasSecretName)('table rejects ab')).toBe('table rejects [hidden]');
 });
 
-test("a password in a source connector's partition is masked, and is restored when that partition's offset is changed", () => {
+test("masks a password in a source connector's offset entry, and restores it when the offsets are saved", () => {
   const current = [{ partition: '{"ns":"mongodb://ann:hush@db/shop"}', offset: '{"n":1}' }];
   const masked = maskOffsetSecrets(current);
   expect(masked[0]?.partition).not.toContain('hush');

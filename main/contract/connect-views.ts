@@ -99,7 +99,10 @@ export type ConnectorDetails = Omit<ConnectOverview, 'connectors'> & {
   readonly connector: ConnectorView;
   /** The connector's config with secrets masked. Null until Connect reports a status for the connector. */
   readonly config: ConnectorConfig | null;
-  /** Explains why additional config values are masked when a plugin's definitions could not be read. Otherwise null. */
+  /**
+   * If a plugin's config definitions could not be read, more values than usual are masked, and this text explains why.
+   * Otherwise null.
+   */
   readonly maskingNote: string | null;
   readonly traces: readonly { readonly task: number | null; readonly trace: string }[];
   /** The topics that the connector has used so far. Null if Connect did not report them. */

@@ -82,7 +82,7 @@ export type HealthFindingFixAction =
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
   /** Applied with the `topic.alterConfigs` endpoint. */
   | { readonly kind: 'set-topic-settings'; readonly topic: string; readonly settings: ConfigValues }
-  /** Applied with the `transactions.abortHanging` endpoint. */
+  /** A fix that aborts a hanging transaction, through the `transactions.abortHanging` endpoint. */
   | {
       readonly kind: 'abort-transaction';
       readonly topic: string;

@@ -19,7 +19,7 @@ test('warns about a topic’s unmasked values even if the keys were masked', () 
   ]);
 });
 
-test('does not warn about unmasked values if no mask path applies to the topic’s values', () => {
+test('gives no warning for a topic in which only the keys were to be masked', () => {
   const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
 });

@@ -62,8 +62,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Base the number on the current time, so that the number of an undone change is never reused. An open page may
-    // still show an Undo button for that change.
+    // Each offset change is identified by a number. Derive it from the current time, so that it is never reused: an
+    // open page may still show an Undo button for a change that was already undone.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {

@@ -1,6 +1,6 @@
 // Reads undecoded messages. Starting at the given positions, it fetches the partitions in rounds until it has collected
-// enough records, has scanned enough, or runs out of time. The caller passes the returned positions back to continue.
-// Decoding and filtering are the job of message-search.ts.
+// enough records, has scanned enough, runs out of time or meets an error. The caller passes the returned positions back
+// to continue. Decoding and filtering are the job of message-search.ts.
 
 import {
   readResponseBytesMax,

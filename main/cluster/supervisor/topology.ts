@@ -37,7 +37,7 @@ export type Topology = {
   readonly brokers: readonly TopologyBroker[];
   /** Number of log directories per broker. Defaults to 1. */
   readonly logDirs?: number | undefined;
-  /** Properties given with --config. They override the profile. */
+  /** The user's broker properties, for example from --config. They override the profile. */
   readonly configs: Readonly<Record<string, string>>;
   /** Absent if there is no secured listener. */
   readonly secured?: SecuredAccess | undefined;

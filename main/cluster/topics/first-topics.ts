@@ -21,7 +21,7 @@ const timeoutMs = 30_000;
 const brokerDefault = -1;
 const anyGroup = 'highwater';
 
-/** Thrown when the controller rejects one of the topics. */
+/** Thrown when the controller rejects a topic for any reason other than that it already exists. */
 export class TopicCreationError extends ClusterError {
   readonly topic: string;
   constructor(topic: string, code: string, reason: string) {

@@ -19,7 +19,10 @@ export type OutageEffects = {
   readonly offline: readonly string[];
   /** Partitions that have a leader, but on which writes with acks=all fail. */
   readonly writesRefused: readonly string[];
-  /** Partitions that elect a replica that was not in sync, which can lose acknowledged records. */
+  /**
+   * Partitions that elect a leader from outside both the ISR and the eligible leader replicas, which can lose
+   * acknowledged records.
+   */
   readonly uncleanElections: readonly string[];
   /** The ids of the groups that cannot commit their progress, or that read an offline partition. */
   readonly groupsStopped: readonly string[];

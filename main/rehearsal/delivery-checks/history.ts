@@ -41,7 +41,7 @@ export type HistoryEvent =
   | (TopicPartition & {
       readonly type: 'read';
       readonly atMs: number;
-      /** When the fetch request was sent. Needed only in runs in which disks lose data. */
+      /** When the fetch request was sent. The checks use it to order the fetch against events such as DeleteRecords. */
       readonly startMs?: number;
       readonly reader: string;
       /** The consumer's group, or null for a consumer that does not commit offsets. */

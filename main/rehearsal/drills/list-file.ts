@@ -9,7 +9,7 @@ export class PersistedList<Item> {
   readonly #location: PersistedListLocation | null;
   readonly #name: string;
   readonly #schema: v.GenericSchema<Item>;
-  /** The cached list, or null until the file has been read. */
+  /** The cached list, or null until the file has been read or written. */
   #items: readonly Item[] | null = null;
 
   /** If `location` is null, the list is kept only in memory. */

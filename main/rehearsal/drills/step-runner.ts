@@ -32,7 +32,7 @@ export type StepRunnerOptions = {
 
 export class StepRunner {
   readonly #options: StepRunnerOptions;
-  /** Broker ids by the names defined with `as`. */
+  /** Maps each alias that a drill step defined with its `as` key to the id of the broker. */
   readonly #brokerAliases = new Map<string, number>();
   #lastFault: PreFaultSnapshot;
 

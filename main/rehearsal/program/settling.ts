@@ -75,8 +75,8 @@ export function waitUntilRecordsFinished(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // Read all output up to the commit before marking a record as finished. Then check `isPassed` again, because that
-    // output may show that the record was moved to a retry topic.
+    // The program has committed past the `due` records. Read its remaining output before concluding that they have no
+    // more results. That output may show that a record moved to a retry topic, so check each record again.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }

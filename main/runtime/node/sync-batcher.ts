@@ -24,7 +24,7 @@ export type FileSystemSyncOperations = {
   deviceOf(descriptor: number): number;
 };
 
-/** How many queued file syncs run concurrently. It equals the default size of Node's thread pool. */
+/** How many queued file syncs normally run concurrently. It equals the default size of Node's thread pool. */
 const concurrentSyncsMax = 4;
 /**
  * When at least this many file syncs are queued, the whole file system is synced instead, unless that has failed

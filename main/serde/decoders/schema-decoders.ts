@@ -1,6 +1,6 @@
-// Looks up a decoder by its id: a built-in decoder or a saved schema. The schema decoders handle AWS Glue's framing and
-// Confluent's (a zero byte, the schema id and, for Protobuf, the message indexes), which most Avro and Protobuf
-// producers write. Pure.
+// Looks up a decoder by its id: a built-in decoder or a saved schema. The schema decoders handle Confluent's framing
+// and AWS Glue's. Most Avro and Protobuf producers write Confluent's: a zero byte, the schema id and, for Protobuf, the
+// message indexes. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
 import {

@@ -61,8 +61,8 @@ function unwrapped(document: string): Unwrapped {
 }
 
 /**
- * Runs `compile`. If it throws InvalidSchema and a registry response listed references, their names are added to the
- * error message, because the user may have forgotten to paste them.
+ * Runs `compile`. A user may paste a schema registry's response, which names the schema's references without including
+ * them. If `compile` then throws InvalidSchema, those names are added to the error message.
  */
 export function withReferenceHint<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {

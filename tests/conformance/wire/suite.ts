@@ -99,8 +99,8 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
 }
 
 /**
- * Checks the framed form of a stored record. Metadata and coordinator records are round-tripped through the engine's
- * framing functions. Other records must consist of the version followed by the body.
+ * Checks the bytes of a record as Kafka stores it, including its version prefix. Metadata and coordinator records are
+ * decoded and encoded again by the broker's own code. Other records must consist of the version and the body.
  */
 function checkFrame(line: JsonObject, message: Message<unknown>): string | null {
   const expected = line['frame'] as string;

@@ -46,9 +46,7 @@ export class ClassicGroup {
   leaderId: string | null = null;
   /** Wall-clock time of the last state change, or null if unknown. */
   stateTimestampMs: number | null;
-  /**
-   * Set when a member joins during the initial rebalance delay. The coordinator extends the delay if this flag is set.
-   */
+  /** Set when a member joins during the initial rebalance delay, so that the coordinator can extend the delay. */
   newMemberAdded = false;
   /**
    * The topics that the members subscribe to, or null if unknown, as for Kafka Connect groups or malformed

@@ -24,7 +24,7 @@ const shrunk = (changed: number): JournalEntry => {
   } as const;
 };
 
-test("reports Kafka's 9 s broker session timeout for a killed leader, but not the replica lag timeout", () => {
+test('findShortenedTimeouts lists only the broker session timeout after a leader is killed', () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(

@@ -58,7 +58,7 @@ test('lists an Avro record’s fields with their type labels, docs and defaults'
   expect(printJson(initialFormValue(form))).toBe('{"address":{},"tags":[]}');
 });
 
-test('inserts a new field in schema order and keeps all digits of the other values', () => {
+test('inserts a new field in schema order without rounding the numbers in other fields', () => {
   const form = buildFormForSchema(avro, null);
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
   const value = withFieldValue(parseJson(text), fieldsOf(form), field(form, 'note'), '');
