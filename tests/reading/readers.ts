@@ -121,13 +121,19 @@ export async function startMessageSearchHarness() {
 }
 
 /** Returns the sorted "partition-offset" names of the records that each client found. */
-export function listOffsetsFoundPerClient({ feed, lines, mcp }: Awaited<ReturnType<MessageSearchHarness['search']>>) {
+export function collectFoundOffsetsPerClient({
+  feed,
+  lines,
+  mcp,
+}: Awaited<ReturnType<MessageSearchHarness['search']>>) {
   const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
     records.map(({ partition, offset }) => `${partition}-${offset}`).sort();
   return { page: placesOf(feed.messages), export: placesOf(lines), mcp: placesOf(mcp.records) };
 }
 
-export function buildExpectedOffsetsPerClient(places: readonly string[]): ReturnType<typeof listOffsetsFoundPerClient> {
+export function buildExpectedOffsetsPerClient(
+  places: readonly string[],
+): ReturnType<typeof collectFoundOffsetsPerClient> {
   return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
 }
 

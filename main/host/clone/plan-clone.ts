@@ -5,7 +5,7 @@ import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planBrokers } from './plan-brokers.ts';
-import { planDefaults, planTopicSettings } from './plan-settings.ts';
+import { chooseCloneDefaultConfigs, planTopicSettings } from './plan-settings.ts';
 import { countReplicas, reduceTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
@@ -50,7 +50,7 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const racks = new Map(plannedBrokers.brokers.map(({ id, rack }) => [id, rack]));
   const fitting = countReplicas(wanted) > replicasMax ? reduceTopics(wanted, racks, replicasMax, notes) : wanted;
   const kept = [...internal, ...fitting];
-  const defaults = planDefaults(shape, plannedBrokers.brokers.length, notes);
+  const defaults = chooseCloneDefaultConfigs(shape, plannedBrokers.brokers.length, notes);
   const topics = kept.map(({ source, replicaAssignment }): CloneTopic => ({
     name: source.name,
     replicaAssignment,

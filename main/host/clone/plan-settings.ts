@@ -51,7 +51,11 @@ export type CloneDefaultConfigs = {
  * Chooses broker configs so that the clone's topics inherit the same defaults as the source's topics. The defaults are
  * inferred from the topics' configs, because users are often not authorized to describe brokers.
  */
-export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): CloneDefaultConfigs {
+export function chooseCloneDefaultConfigs(
+  shape: ClusterShape,
+  brokerCount: number,
+  notes: CloneNotes,
+): CloneDefaultConfigs {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
   const topicDefaults = new Map<string, string>();
   for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {

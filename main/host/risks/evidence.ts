@@ -106,7 +106,7 @@ export function listPositions(shape: ClusterShape): GroupPosition[] {
  * Whether the group has an unread record below `offset`. If `nextRecords` has no entry for this position, a single
  * unread offset is ignored, because it may be a transaction marker.
  */
-export function hasUnreadBelow(
+export function hasUnreadRecordsBeforeOffset(
   { nextRecords }: HealthCheckInput,
   position: GroupPosition,
   offset: number | undefined,

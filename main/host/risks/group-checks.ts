@@ -8,7 +8,7 @@ import { partitionName } from '../../core/ids.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../rehearsal/timeline/format.ts';
 import {
   maxBrokerSetting,
-  hasUnreadBelow,
+  hasUnreadRecordsBeforeOffset,
   listPositions,
   observedMs,
   retentionOf,
@@ -85,7 +85,9 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
   const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
   const lost = deleting.filter(({ committed, logStartOffset }) => committed < logStartOffset);
   const intact = deleting.filter(({ committed, logStartOffset }) => committed >= logStartOffset);
-  const byTime = intact.filter((each) => hasUnreadBelow(evidence, each, evidence.expiringBelow.get(each.name)));
+  const byTime = intact.filter((each) =>
+    hasUnreadRecordsBeforeOffset(evidence, each, evidence.expiringBelow.get(each.name)),
+  );
   const bySize = intact.filter(isNearSizeLimit);
   const beyond = positions.filter(({ committed, highWatermark }) => committed > highWatermark);
   const doubled = (own: readonly GroupPosition[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
@@ -189,7 +191,9 @@ function checkProgress(
   all: readonly TrackedPosition[],
   committing: ReadonlySet<ClusterShapeGroup>,
 ): Finding[] {
-  const unmoved = all.filter((each) => hasUnreadBelow(evidence, each, each.before?.highWatermark) && !hasMoved(each));
+  const unmoved = all.filter(
+    (each) => hasUnreadRecordsBeforeOffset(evidence, each, each.before?.highWatermark) && !hasMoved(each),
+  );
   const stopped = unmoved.filter(
     ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
   );
@@ -197,7 +201,7 @@ function checkProgress(
   const stuck = unmoved.filter(
     (each) =>
       (each.group.memberCount ?? 0) > 0 &&
-      (isLongEnough || hasUnreadBelow(evidence, each, evidence.waitingBelow.get(each.name))),
+      (isLongEnough || hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name))),
   );
   // A stall is certain if the observation was long enough, or if the group committed other partitions during it.
   // Otherwise the group may just have a long commit interval.

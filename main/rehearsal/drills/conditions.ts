@@ -20,7 +20,7 @@ export type GroupCounts = { readonly consumed: number; lag(): number };
 
 export type CopierCounts = { readonly copied: number; readonly fenced: number };
 
-export type SchemaRegistrationCounts = { readonly acknowledged: readonly unknown[] };
+export type ObservedRegistrarState = { readonly acknowledged: readonly unknown[] };
 
 export type RunObservations = {
   readonly nowMs: number;
@@ -29,7 +29,7 @@ export type RunObservations = {
   producer(name: string): ObservedProducerState | null;
   group(name: string): GroupCounts | null;
   copier(name: string): CopierCounts | null;
-  registrar(name: string): SchemaRegistrationCounts | null;
+  registrar(name: string): ObservedRegistrarState | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: PreFaultSnapshot;
   /** The clients' record counts at the start of the wait. */

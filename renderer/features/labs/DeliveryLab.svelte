@@ -21,7 +21,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
-  import { deliveryOutcomeEquation, deliveryOutcomeSummary } from './ledger-sentences.ts';
+  import { formatDeliveryOutcomes, deliveryOutcomeSummary } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -111,8 +111,8 @@
                 type="button"
                 class:old={isRunning(fault)}
                 aria-pressed={fault === chosenFault && variant === chosenClientConfig}
-                aria-label="{variant.title}, {fault.title}: {deliveryOutcomeEquation(ledger)}"
-                data-tip={deliveryOutcomeEquation(ledger)}
+                aria-label="{variant.title}, {fault.title}: {formatDeliveryOutcomes(ledger)}"
+                data-tip={formatDeliveryOutcomes(ledger)}
                 onclick={() => router.setQuery({ cell: `${fault.name}/${variant.client}` })}
               >
                 <strong class:lost={ledger.lost > 0} class:twice={ledger.lost === 0 && ledger.twice > 0}

@@ -8,7 +8,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatList, unknown } from '../../text/format.ts';
-  import { deliveryOutcomeLabels, deliveryOutcomeEquation } from './ledger-sentences.ts';
+  import { deliveryOutcomeLabels, formatDeliveryOutcomes } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -107,7 +107,7 @@
 
 <section aria-label="Records">
   <PanelHead {title}>
-    {#snippet facts()}{#if ledger}<output>{deliveryOutcomeEquation(ledger)}</output>{/if}{/snippet}
+    {#snippet facts()}{#if ledger}<output>{formatDeliveryOutcomes(ledger)}</output>{/if}{/snippet}
     {#snippet actions()}
       {#if ledger}
         <Segmented

@@ -21,7 +21,7 @@ export function deliveryOutcomeSummary({ twice, lost, unknown }: LedgerCounts): 
 }
 
 /** Formats all outcomes: `1,204 sent = 1,180 once + 0 twice + 24 lost (of which 24 acknowledged) + 0 unknown`. */
-export function deliveryOutcomeEquation({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
+export function formatDeliveryOutcomes({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
   const acknowledged = lost === 0 ? '' : ` (of which ${formatCount(lostAcknowledged)} acknowledged)`;
   return `${formatCount(sent)} sent = ${formatCount(once)} once + ${formatCount(twice)} twice + ${formatCount(lost)} lost${acknowledged} + ${formatCount(unknown)} unknown`;
 }
