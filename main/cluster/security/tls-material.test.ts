@@ -1,6 +1,5 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { readCertificate } from './certificates.ts';
 import {
   issueClientCertificates,
   findConflictingCertificateFiles,
@@ -48,22 +47,4 @@ test('an existing ca.pem is reported as a conflicting file', () => {
   expect(findConflictingCertificateFiles({ disk, directory })).toEqual([]);
   disk.writeFileAtomic('/certs/ca.pem', Buffer.from('of our company'));
   expect(findConflictingCertificateFiles({ disk, directory })).toEqual(['/certs/ca.pem']);
-});
-
-test.each([
-  ['they are about to expire', 380],
-  ['the CA is replaced', 3640],
-])('client certificates from this CA are renewed when %s, and those from another CA are kept', async (_, days) => {
-  const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
-  const directory = new TlsDirectory('/tls');
-  const read = (file: string) => Buffer.from(disk.readFile(file)).toString();
-  await createCertificates({ disk, clock, directory, clients: ['alice'] });
-  disk.writeFileAtomic(directory.clientFile('bob'), Buffer.from('from another CA'));
-  const laterMs = clock.wallMs() + days * 86_400_000;
-  vi.spyOn(clock, 'wallMs').mockReturnValue(laterMs);
-  expect(await ensureCertificates({ disk, clock, directory })).not.toMatchObject({ outcome: 'kept' });
-  const renewed = read(directory.clientFile('alice'));
-  expect(readCertificate(renewed).endsMs).toBeGreaterThan(laterMs + 300 * 86_400_000);
-  expect(renewed).toContain(read(directory.authorityFile));
-  expect(read(directory.clientFile('bob'))).toBe('from another CA');
 });

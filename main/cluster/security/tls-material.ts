@@ -76,9 +76,9 @@ export type CertificateSetupResult = {
 };
 
 /**
- * Creates missing certificates and renews those that are about to expire. The broker certificate is also renewed if it
- * lacks one of `options.hosts`. An existing CA is kept unless it is about to expire too, so that clients need no new
- * trust store.
+ * Creates or renews the certificates of the brokers and the default client if they are missing or about to expire. An
+ * existing CA is kept unless it is about to expire too, so that clients need no new trust store. Other clients' files
+ * are never replaced, because the user may have signed them.
  */
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
@@ -86,46 +86,21 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + certificateRenewalDays * dayMs;
-  const expiresSoon = (file: string): boolean =>
-    readCertificateDetails(disk, file, certificates.readCertificate).endsMs < soonMs;
-  const namedClients = findNamedClients(disk, directory);
-  if (expiresSoon(directory.authorityFile)) {
-    return await createCertificates({ ...options, clients: [...(options.clients ?? []), ...namedClients] });
-  }
-  // If the CA key is missing, skip renewing the additional clients' certificates instead of failing. The cluster does
-  // not need them to start.
-  const renewedClients = disk.exists(directory.authorityKeyFile)
-    ? namedClients.filter((name) => expiresSoon(directory.clientFile(name)))
-    : [];
-  for (const name of renewedClients) {
-    await issueClient(options, authorityOf(disk, directory), name, validity(clock, certificateDays));
+  if (readCertificateDetails(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
+    return await createCertificates(options);
   }
   const broker = disk.exists(directory.brokerFile)
     ? readCertificateDetails(disk, directory.brokerFile, certificates.readCertificate)
     : null;
   const files = [directory.brokerFile, directory.clientFile(defaultCertificateClient)];
-  const mustRenew = files.some((file) => !disk.exists(file) || expiresSoon(file));
+  const mustRenew = files.some(
+    (file) => !disk.exists(file) || readCertificateDetails(disk, file, certificates.readCertificate).endsMs < soonMs,
+  );
   const hasHosts = (options.hosts ?? []).every((host) => broker?.hosts.includes(host.toLowerCase()) === true);
-  if (broker !== null && hasHosts && !mustRenew) {
-    return { outcome: renewedClients.length > 0 ? 'renewed' : 'kept', brokerEndsMs: broker.endsMs };
-  }
+  if (broker !== null && hasHosts && !mustRenew) return { outcome: 'kept', brokerEndsMs: broker.endsMs };
   const hosts = [...(broker?.hosts ?? []), ...(options.hosts ?? [])];
   const brokerEndsMs = await issueAll({ ...options, hosts }, authorityOf(disk, directory));
   return { outcome: 'renewed', brokerEndsMs };
-}
-
-/**
- * Returns the clients, other than the default client, whose certificate chain ends with this directory's CA. Any other
- * file belongs to the user and must not be overwritten.
- */
-function findNamedClients(disk: Disk, directory: TlsDirectory): string[] {
-  const authority = readText(disk, directory.authorityFile);
-  return disk
-    .list(directory.path)
-    .flatMap((file) => /^client-(.+)\.pem$/.exec(file)?.[1] ?? [])
-    .filter(
-      (name) => name !== defaultCertificateClient && readText(disk, directory.clientFile(name)).endsWith(authority),
-    );
 }
 
 /** Issues certificates from the existing CA for the clients that have none, and returns their names. */
