@@ -7,7 +7,7 @@ export function formatExternalListenerLines(topology: Topology): string[] {
   if (bootstrap === null) return [];
   const isOpen = topology.secured?.users === undefined && topology.secured?.tls?.clientAuth !== 'required';
   return [
-    `  external   ${bootstrap}`,
+    `  elsewhere  ${bootstrap}`,
     ...(isOpen
       ? ['             open to every machine that reaches this one; --user NAME:PASSWORD requires a login']
       : []),
