@@ -32,3 +32,17 @@ test.each([
     expect(checkExpectation('recordsLost', 0, metrics)).toMatchObject({ actual: null, passed: false });
   },
 );
+
+test('a total keeps the known losses of one program if the losses of another are unknown', () => {
+  const program = (lost: readonly string[], waiting: number) => ({
+    counts: () => ({ records: 10, lost, twice: [], waiting }),
+    standstills: 0,
+    baseline: null,
+  });
+  const programs = new Map([
+    ['lossy', program(['a', 'b'], 0)],
+    ['unfinished', program([], 3)],
+  ]);
+  const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
+  expect(computeClientMetrics([], [], evidence as unknown as RunEvidence, 0)).toMatchObject({ recordsLost: 2 });
+});

@@ -39,7 +39,7 @@ export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
 }
 
 /**
- * Computes the metrics of each client, and the totals over all clients. A sum is left out if any client's value is
+ * Computes the metrics of each client, and the totals over all clients. A sum of 0 is left out if any client's value is
  * unknown, so that it cannot satisfy an expectation. `brokenMs` is the time of the first fault.
  */
 export function computeClientMetrics(
@@ -84,7 +84,7 @@ export function computeClientMetrics(
     const { copies = null, lost: copiesLost = null, duplicated: copiesDuplicated = null } = count ?? {};
     add(name, { copies, copiesLost, copiesDuplicated, workedAgain, fenced });
   }
-  return Object.fromEntries(Object.entries(figures).filter(([name]) => !unknownSums.has(name)));
+  return Object.fromEntries(Object.entries(figures).filter(([name, sum]) => !unknownSums.has(name) || sum !== 0));
 }
 
 function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
