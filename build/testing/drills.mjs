@@ -17,7 +17,7 @@ if (listed.status !== 0) {
 const known = JSON.parse(listed.stdout).map(({ name }) => name);
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : known;
 
-const columns = ['drill', 'outcome', 's', 'acked', 'lost', 'dup', 'no answer ms', 'election ms', 'max lag'];
+const columns = ['drill', 'outcome', 's', 'acked', 'lost', 'dup', 'outage ms', 'election ms', 'max lag'];
 const widths = [28, 8, 6, 8, 6, 6, 13, 12, 8];
 const row = (cells) => cells.map((cell, index) => String(cell ?? '–').padEnd(widths[index])).join(' ');
 console.log(row(columns));
