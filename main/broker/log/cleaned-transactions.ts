@@ -1,4 +1,4 @@
-// Tells compaction which transactional batches it may discard. Aborted data can always be discarded. A commit or abort
+// Decides which transactional batches compaction may discard. Aborted data can always be discarded. A commit or abort
 // marker must stay as long as its transaction has data in the log, because consumers need the marker to know whether
 // that data was committed. Batches must be passed in offset order. No I/O.
 

@@ -45,7 +45,7 @@ export type LogConfig = {
 };
 
 /**
- * The duration that means "never". It stands for Long.MAX_VALUE in Kafka's settings, which a JavaScript number cannot
+ * The duration that means "never". It represents Long.MAX_VALUE in Kafka's settings, which a JavaScript number cannot
  * hold exactly.
  */
 export const infiniteDurationMs = Number.MAX_SAFE_INTEGER;

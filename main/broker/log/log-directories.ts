@@ -18,7 +18,7 @@ export class LogDirectories {
   /** Paths of the directories that failed, at startup or later. */
   readonly #offline: string[];
   /**
-   * The paths of all log directories. Those that opened at startup come first, followed by those that failed to open.
+   * The paths of all log directories. The directories that failed to open at startup come last.
    */
   readonly #paths: readonly string[];
   /** The paths of the cordoned directories, in which no new logs should be placed (KIP-1066). */
