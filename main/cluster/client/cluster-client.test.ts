@@ -5,6 +5,8 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
+import { BatchBuilder } from '../../wire/records/batch-builder.ts';
+import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { ClusterClient } from './cluster-client.ts';
 
@@ -80,4 +82,38 @@ test('a full refresh keeps a cached leader whose epoch is newer than the epoch i
   client.noteLeader('orders', 0, { leader: 2, leaderEpoch: 5 });
   expect(await world.settle(client.refresh(null))).toBe(false);
   expect(client.leaderOf('orders', 0)).toBe(2);
+});
+
+test('writes with acks=0 re-authenticate before the SASL session expires, so that none is dropped', async () => {
+  const login = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+  const settings = {
+    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'sasl.mechanism.inter.broker.protocol': 'PLAIN',
+    'listener.name.plaintext.plain.sasl.jaas.config': `${login} username="app" password="secret" user_app="secret";`,
+    'connections.max.reauth.ms': '3000',
+  };
+  const credentials = { mechanism: 'PLAIN', user: 'app', password: 'secret' } as const;
+  const cluster = new SimulatedCluster(7, 1, settings, credentials);
+  await cluster.startAll();
+  const { world } = cluster;
+  const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.until(1, 'orders', (partitions) => partitions[0]?.leaderId === 1);
+  const { topicId } = await cluster.metadata(1, 'orders');
+  const bootstrap = [{ host: 'node-1', port: 19092 }];
+  const client = new ClusterClient({ runtime: world.runtimeFor(clientNode), bootstrap, clientId: 'app', credentials });
+  await world.settle(client.refresh(null));
+
+  for (let second = 0; second < 10; second++) {
+    const batch = new BatchBuilder({});
+    batch.append({ timestamp: 1, key: null, value: Buffer.from('order'), headers: [] });
+    const topicData = [{ name: 'orders', topicId, partitionData: [{ index: 0, records: batch.build() }] }];
+    expect(await world.settle(client.post(1, produceApi, { acks: 0, timeoutMs: 1000, topicData }))).toBe(true);
+    await world.runFor(1000);
+  }
+
+  const latest = [{ name: 'orders', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
+  const offsets = await cluster.ask(1, listOffsetsApi, { replicaId: -1, topics: latest });
+  expect(offsets.topics[0]?.partitions[0]?.offset).toBe(10);
 });

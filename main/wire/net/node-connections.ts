@@ -72,7 +72,16 @@ export class NodeConnections {
    * Sends a request to a node. Requests are sent in call order. During the node's reconnect backoff, it fails
    * immediately with NetworkError. If `loginGate` is set, a failed login is thrown as LoginError.
    */
-  async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
+  send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
+    return this.#withConnection(nodeId, (client) => client.send(api, body, options));
+  }
+
+  /** Sends a request that has no response. Returns false if the connection has closed in the meantime. */
+  post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>, version?: number): Promise<boolean> {
+    return this.#withConnection(nodeId, (client) => client.post(api, body, version));
+  }
+
+  async #withConnection<T>(nodeId: number, use: (client: RpcClient) => Promise<T>): Promise<T> {
     const state = this.#state(nodeId);
     state.pendingCount += 1;
     try {
@@ -87,7 +96,7 @@ export class NodeConnections {
         if (!client.isOpen) state.blockedUntilMs = 0;
         client = await this.#connected(nodeId, state);
       }
-      return await client.send(api, body, options);
+      return await use(client);
     } finally {
       state.pendingCount -= 1;
       if (state.closesWhenIdle && this.#nodes.get(nodeId) === state) this.closeWhenIdle(nodeId);
@@ -97,12 +106,6 @@ export class NodeConnections {
   /** Opens the connection if necessary. Fails immediately with NetworkError during the node's backoff. */
   async connect(nodeId: number): Promise<void> {
     await this.#connected(nodeId, this.#state(nodeId));
-  }
-
-  /** Sends a request that has no response. Returns false if the connection has closed in the meantime. */
-  async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>, version?: number): Promise<boolean> {
-    const client = await this.#connected(nodeId, this.#state(nodeId));
-    return client.post(api, body, version);
   }
 
   isConnected(nodeId: number): boolean {

@@ -95,9 +95,9 @@ export class RpcClient {
   #isOpen = true;
   #deadlineTimer: Timer | null = null;
   #armedForMs = Infinity;
-  /** Monotonic time after which the next `send` first re-authenticates (KIP-368). */
+  /** Monotonic time after which the next request first re-authenticates (KIP-368). */
   #renewLoginAtMs = Infinity;
-  /** The re-authentication in progress, if any. New `send` calls wait for it. */
+  /** The re-authentication in progress, if any. New requests wait for it. */
   #renewal: Promise<void> | null = null;
 
   private constructor(options: RpcClientOptions, connection: Connection) {
@@ -208,7 +208,9 @@ export class RpcClient {
   }
 
   /** Sends a request that has no response (Produce with acks=0). Returns false if the connection is closed. */
-  post<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = this.versionOf(api as Api)): boolean {
+  async post<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = this.versionOf(api as Api)): Promise<boolean> {
+    const renewal = this.renewLoginIfDue();
+    if (renewal !== null) await renewal;
     if (!this.#isOpen) return false;
     const correlationId = this.#nextCorrelationId;
     const { chunks } = encodeRequest(api, version, { correlationId, clientId: this.#options.clientId }, body);
