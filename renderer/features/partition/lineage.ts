@@ -8,7 +8,7 @@ export type EpochRow = {
   readonly epoch: number;
   /** The epoch's start offset per broker, or null for a replica that has no entry for the epoch. */
   readonly starts: ReadonlyMap<number, number | null>;
-  /** Whether replicas report different start offsets for the epoch. The Replicas tab shows this as diverged logs. */
+  /** Whether the logs have diverged: one replica has an offset in this epoch that another has in an older epoch. */
   readonly disagrees: boolean;
 };
 
@@ -40,7 +40,9 @@ export function buildLeaderEpochRows(replicas: readonly ReplicaLogView[]): reado
         replica.epochs.find((one) => one.epoch === epoch)?.startOffset ?? null,
       ]),
     );
-    const known = new Set([...starts.values()].filter((start) => start !== null));
-    return { epoch, starts, disagrees: known.size > 1 };
+    // Deleting records advances the start offset of a replica's oldest epoch, so only its later epochs have exact starts.
+    const exact = replicas.flatMap((replica) => replica.epochs.slice(1).filter((one) => one.epoch === epoch));
+    const earliest = Math.min(...[...starts.values()].filter((start) => start !== null));
+    return { epoch, starts, disagrees: exact.some(({ startOffset }) => startOffset > earliest) };
   });
 }
