@@ -13,7 +13,7 @@ import { filterViewByTopics, mergeDrillProgress } from './drill-progress.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRunLookup } from './earlier-run.ts';
-import type { TemporaryCluster, TemporaryClusterFactory } from './fresh-cluster.ts';
+import { needsTemporaryCluster, type TemporaryCluster, type TemporaryClusterFactory } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';
 import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
@@ -168,7 +168,7 @@ export class DrillHost {
       throw new ClusterError('DRILL_RUNNING', 'a drill is already running', 'wait until it ends, or stop it');
     }
     const plan = planDrill(source, 'the drill');
-    if (!needsTemporaryCluster(plan, this.#options.world())) return this.#begin(plan, seed, runOptions, null);
+    if (!needsTemporaryCluster(plan, this.#options.world().view())) return this.#begin(plan, seed, runOptions, null);
     const starting = this.#options.openCluster(plan).then((own) => this.#begin(plan, seed, runOptions, own));
     this.#starting = starting.finally(() => (this.#starting = null));
     return this.#starting;
@@ -258,32 +258,6 @@ type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
  * The run id prefix for an incident that a user handles. It replaces the drill's name, which would reveal the cause.
  */
 const incidentRunIdPrefix = 'incident-';
-
-/**
- * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster would be suitable, but too
- * many of its brokers are down.
- */
-function needsTemporaryCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
-  const { brokers, schemaRegistryUrl } = world.view();
-  // Drills add a prefix to topic names on the current cluster. A user's program needs its exact topic names, so it
-  // always gets a temporary cluster.
-  const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
-  if (
-    lacksRegistry ||
-    plan.programs.length > 0 ||
-    plan.port !== undefined ||
-    Object.keys(plan.configs).length > 0 ||
-    brokers.length < plan.brokers
-  )
-    return true;
-  const running = brokers.filter((broker) => broker.process === 'running').length;
-  if (running >= plan.brokers) return false;
-  throw new ClusterError(
-    'CLUSTER_TOO_SMALL',
-    `this drill needs ${plan.brokers} running brokers, the cluster has ${running}`,
-    'start the brokers that are down',
-  );
-}
 
 /** Throws if the drill runs programs. A drill file can run any command, so the user must see and approve it first. */
 function requireNoPrograms({ programs: [program] }: DrillPlan): void {

@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { ClusterView } from '../../contract/views.ts';
+import { needsTemporaryCluster } from './fresh-cluster.ts';
+import { planDrill } from './plan-drill.ts';
+
+const plan = planDrill(readFileSync(new URL('catalog/leader-crash.yaml', import.meta.url), 'utf8'), 'leader-crash');
+const cluster = (profile: ClusterView['profile']) =>
+  ({ profile, brokers: [1, 2, 3].map((id) => ({ id, process: 'running' })) }) as unknown as ClusterView;
+
+test('a drill with the kafka profile does not run on brokers with shortened timeouts', () => {
+  expect(needsTemporaryCluster({ ...plan, profile: 'kafka' }, cluster('laptop'))).toBe(true);
+  expect(needsTemporaryCluster({ ...plan, profile: 'kafka' }, cluster('kafka'))).toBe(false);
+});
+
+test('a drill with the default profile runs on the current cluster, whatever its profile', () => {
+  expect(needsTemporaryCluster(plan, cluster('laptop'))).toBe(false);
+  expect(needsTemporaryCluster(plan, cluster('kafka'))).toBe(false);
+});
