@@ -48,7 +48,7 @@ export async function startUiServer(app: AppApi, options: { port: number; render
       const isAuthorized = isOwnOrigin(request, port) && codes.redeem(address.searchParams.get('code') ?? '');
       return void (isAuthorized ? respond(200, token) : respond(403, 'This code was already used or has expired.'));
     }
-    if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'GET only.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'Only GET is allowed.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
       // Issue a one-time code only for the correct token. With a wrong token, such as one from before a restart,
       // redirect to the page without a code, because the browser may already have stored the current token.

@@ -15,7 +15,7 @@ export const cloneCommand = {
   forms: [
     [
       '--bootstrap HOST:PORT --to DIR',
-      'Creates a local cluster with the brokers, topics, schemas and groups of another one, which is only read. ' +
+      'Creates a local cluster with the brokers, topics, schemas and groups of another one, without changing it. ' +
         'Start it with "highwater up --data DIR". Repeat the command to resume an interrupted copy of records.',
     ],
     ['--bootstrap HOST:PORT --save FILE', 'Writes the brokers and topics as a project file.'],
@@ -29,7 +29,7 @@ export const cloneCommand = {
     filter: valueOption('EXPRESSION', "copies only matching records, like 'value.amount > 100'"),
     mask: repeatableOption('PATH', 'masks a field, such as value.customer.email, key or headers.token'),
     'mask-all': flagOption('masks every field of keys, values and headers'),
-    'mask-all-except': repeatableOption('PATH', 'masks every field but these'),
+    'mask-all-except': repeatableOption('PATH', 'masks every field except these'),
     'secret-file': valueOption(
       'FILE',
       'file with the masking secret (default: $HIGHWATER_MASK_SECRET, or a random secret that is then discarded)',

@@ -21,14 +21,22 @@ export const connectorCommand = defineCommandWithSubcommands({
       description: 'Validates a JSON config and creates the connector. The FILE "-" is standard input.',
       options: ['stopped', 'dry-run'],
     },
-    pause: { operands: 'NAME', description: 'Pauses the tasks. A production cluster asks first.', options: confirmed },
+    pause: {
+      operands: 'NAME',
+      description: 'Pauses the tasks. Asks for confirmation on a production cluster.',
+      options: confirmed,
+    },
     resume: { operands: 'NAME', description: 'Resumes a paused or stopped connector.' },
     stop: {
       operands: 'NAME',
-      description: 'Shuts the tasks down. A production cluster asks first.',
+      description: 'Stops the tasks. Asks for confirmation on a production cluster.',
       options: confirmed,
     },
-    restart: { operands: 'NAME', description: 'Restarts what has failed.', options: ['all', 'task'] },
+    restart: {
+      operands: 'NAME',
+      description: 'Restarts the connector and tasks that have failed.',
+      options: ['all', 'task'],
+    },
     delete: { operands: 'NAME', description: 'Deletes a connector.', options: ['with-offsets', ...confirmed] },
   },
   options: {

@@ -92,7 +92,7 @@ function advertisedHost(parsed: ParsedArguments): string | undefined {
   const given = stringOption(parsed, 'advertise');
   if (given === undefined) return undefined;
   if (/^[^:]*:\d+$/.test(given)) {
-    throw new UsageError(`--advertise needs a host without a port, not "${given}": the ports follow from --port`);
+    throw new UsageError(`--advertise needs a host without a port, not "${given}": the ports are derived from --port`);
   }
   const [host] = validateHostNames([given], '--advertise');
   return host;

@@ -63,7 +63,7 @@ describe('command lines from version 0.1', () => {
 });
 
 test.each([
-  ['melt', 'there is no fault "melt"; there are cut, flap'],
+  ['melt', 'there is no fault "melt"; valid kinds: cut, flap'],
   ['flop', 'there is no fault "flop"; did you mean flap?'],
   ['cut --ms 5', 'fault cut does not take --ms; it takes --broker, --peer, --direction'],
   ['delay', 'fault delay needs --ms N'],

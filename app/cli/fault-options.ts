@@ -52,7 +52,7 @@ export const faultKindsHelp = [
   'Kinds of faults:',
   ...faultKindNames.map((kind) => entry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
   entry(powerLoss, '[--torn]', 'kills the process and discards unsynced data; takes --broker 1,2 or all'),
-  '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
+  '  PEER is the ID of a broker, brokers, clients or everyone. Directions are relative to the broker: in is incoming traffic.',
 ].join('\n');
 
 /** Returns a fault kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
@@ -80,7 +80,7 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): FaultKind
   if (kind === undefined) {
     const near = findClosestName(name, known);
     throw new UsageError(
-      `there is no fault "${name}"${near === null ? `; there are ${known.join(', ')}` : `; did you mean ${near}?`}`,
+      `there is no fault "${name}"${near === null ? `; valid kinds: ${known.join(', ')}` : `; did you mean ${near}?`}`,
     );
   }
   // Reject options that belong to other fault kinds, because they would be ignored silently.

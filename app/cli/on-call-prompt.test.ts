@@ -31,7 +31,7 @@ test('records each diagnosis with its cause and target, and rejects an unknown t
   ]);
   expect(onCall.view().noticedAtMs).toBe(1000);
   await terminal.handleLine('cause quota broker');
-  expect(printed.at(-1)).toBe('there is no client "broker": there are checkout');
+  expect(printed.at(-1)).toBe('there is no client "broker": valid values: checkout');
 });
 
 test('prints and records the reason for a failed repair', async () => {

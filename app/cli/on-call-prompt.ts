@@ -24,7 +24,7 @@ const help = `  clients                rate, latency, lag and errors of the appl
   cause                  lists possible causes
   cause KIND WHERE       your diagnosis; the last one counts
   repair                 lists the repairs that you can request
-  repair KIND WHERE      asks for a repair
+  repair KIND WHERE      requests a repair
   close                  ends the incident and shows its cause and your times`;
 
 export class OnCallPrompt {
@@ -50,7 +50,7 @@ export class OnCallPrompt {
     this.serve(onCall);
     const { topic, client } = onCall.view().places;
     this.#print(`
-You are on call (seed ${seed}). Sooner or later something breaks, and you are not told what.
+You are on call (seed ${seed}). A hidden fault will be injected at some point.
   brokers    ${bootstrap}
   topics     ${topic.join(', ')}
   clients    ${client.join(', ')}

@@ -23,7 +23,7 @@ export function serveRendererFiles(rendererDir: string): void {
   protocol.handle('app', async (request) => {
     const textResponse = (status: number, text: string) => new Response(text, { status, headers });
     if (!isAppUrl(request.url)) return textResponse(404, 'Not found.');
-    if (request.method !== 'GET' && request.method !== 'HEAD') return textResponse(405, 'GET only.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return textResponse(405, 'Only GET is allowed.');
     const file = await readRendererFile(rendererDir, request.url);
     if (file === null) return textResponse(404, 'Not found.');
     return new Response(request.method === 'HEAD' ? null : file.body, {

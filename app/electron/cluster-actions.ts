@@ -37,5 +37,5 @@ export function createClusterMenuActions(
 }
 
 function showClusterNotFound(): void {
-  dialog.showErrorBox('This cluster can’t be found', 'Choose another one on the Clusters screen.');
+  dialog.showErrorBox('This cluster can’t be found', 'Select another one on the Clusters screen.');
 }

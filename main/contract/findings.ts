@@ -11,7 +11,7 @@ export const healthCheckNames = {
   'rack-loss': 'Rack placement',
   'fragile-quorum': 'Controller quorum',
   'single-copy-acks': 'Acknowledgements from one replica',
-  'retention-overtakes-group': 'Retention against consumer lag',
+  'retention-overtakes-group': 'Retention versus consumer lag',
   'disk-filling': 'Disk space',
   'stalled-group': 'Stalled groups',
   'offsets-expire': 'Offset expiry',

@@ -65,7 +65,9 @@ export type AppApi = {
 /** Wraps one cluster as an AppApi. Requests to app endpoints, or to a named workspace, are rejected. */
 export function singleClusterAppApi(api: EngineApi): AppApi {
   const refuse = (): never => {
-    throw Object.assign(new Error('this connection reaches only one cluster, not the app'), { code: 'NEEDS_APP' });
+    throw Object.assign(new Error('this connection is limited to one cluster and cannot access the app'), {
+      code: 'NEEDS_APP',
+    });
   };
   return {
     get handlers() {
@@ -144,7 +146,7 @@ async function handleRequest(
   { endpoint, input, workspace }: { endpoint: string; input: unknown; workspace?: string | undefined },
 ): Promise<{ type: 'answer'; output: unknown } | { type: 'refusal'; refusal: ErrorResponse }> {
   if (!isEndpoint(endpoint)) {
-    const advice = 'the cluster may run an older version of Highwater: restart it';
+    const advice = 'the cluster may be running an older version of Highwater: restart it';
     return {
       type: 'refusal',
       refusal: { code: 'UNKNOWN_ENDPOINT', message: `there is no endpoint ${endpoint}`, advice },

@@ -18,7 +18,7 @@ type Choice = {
 export const incidentCauses = {
   'broker-gone': { say: 'A broker process has exited', sentence: 'The process of {target} has exited', at: 'broker' },
   'broker-hangs': {
-    say: 'A broker is hung: its process runs but does not respond',
+    say: 'A broker is hung: its process is running but not responding',
     sentence: '{target} is hung',
     at: 'broker',
   },
@@ -44,8 +44,8 @@ export const incidentCauses = {
     at: 'client',
   },
   'more-load': {
-    say: 'A producer sends far more than usual',
-    sentence: 'Producer {target} sends far more than usual',
+    say: 'A producer is sending far more than usual',
+    sentence: 'Producer {target} is sending far more than usual',
     at: 'client',
   },
   'consumer-hangs': {
@@ -54,7 +54,7 @@ export const incidentCauses = {
     at: 'client',
   },
   'slow-consumer': {
-    say: 'Consumers process records more slowly than before',
+    say: 'Consumers are processing records more slowly than before',
     sentence: 'The consumers of {target} are slower than before',
     at: 'client',
   },
@@ -70,18 +70,18 @@ export type IncidentCauseKind = keyof typeof incidentCauses;
 export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
   'broker-gone': 'Start the broker again, from its menu or as a repair.',
   'broker-hangs': 'Restart the broker.',
-  'clients-cut-off': 'Ask for a repair of that broker’s network.',
-  'brokers-cut-off': 'Ask for a repair of the network of either broker.',
-  'slow-network': 'Ask for a repair of that broker’s network.',
-  'slow-disk': 'Ask for a new disk for that broker.',
-  'full-disk': 'Ask for a larger disk for that broker, then start it.',
-  'wrong-clock': 'Ask for that broker’s clock to be corrected.',
+  'clients-cut-off': 'Request a repair of that broker’s network.',
+  'brokers-cut-off': 'Request a repair of either broker’s network.',
+  'slow-network': 'Request a repair of that broker’s network.',
+  'slow-disk': 'Request a new disk for that broker.',
+  'full-disk': 'Request a larger disk for that broker, then start it.',
+  'wrong-clock': 'Request a correction of that broker’s clock.',
   'topic-setting': 'Restore the setting on the topic’s Configs tab or with kafka-configs.sh.',
   quota: 'Remove the quota on the Access screen (Quotas) or with kafka-configs.sh.',
   'hot-key': 'Roll the producer back to the release that spread its keys.',
-  'more-load': 'Roll the producer back to its last release.',
+  'more-load': 'Roll the producer back to its previous release.',
   'consumer-hangs': 'Restart the processes of that client.',
-  'slow-consumer': 'Roll the consumers back to their last release.',
+  'slow-consumer': 'Roll the consumers back to their previous release.',
   'open-transaction': 'Restart the processes of that client, or fence it on Producers under Transactions.',
 };
 export const causeKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
@@ -105,8 +105,8 @@ export const incidentRepairs = {
     at: 'client',
   },
   'roll-back-client': {
-    say: 'Roll a client back to its last release',
-    sentence: 'Roll {target} back to its last release',
+    say: 'Roll a client back to its previous release',
+    sentence: 'Roll {target} back to its previous release',
     at: 'client',
   },
 } as const satisfies Readonly<Record<string, Choice>>;

@@ -11,7 +11,7 @@ test('describes the first few gaps of each cause, the size of the remaining gaps
     'Deleted before they could be read: offsets 10 to 19 of partition 0, offsets 10 to 19 of partition 1, ' +
       'offsets 10 to 19 of partition 2, and 20 more offsets. ' +
       'Truncated from the log during the read: offsets 5 to 7 of partition 9. ' +
-      'A quota slows this read: a broker throttled it for up to 8 s at a time.',
+      'A quota is slowing this read: a broker throttled it for up to 8 s at a time.',
   );
   expect(formatReadWarnings(addReadWarnings(noReadWarnings, { gaps: [], throttledMs: 0 }))).toBe('');
 });

@@ -54,7 +54,7 @@ export function describeReadGaps({ gaps, offsets }: ReadWarnings): readonly stri
 /** Returns a sentence about quota throttling, or null if no broker throttled the read. */
 export function describeThrottling({ throttledMs }: ReadWarnings): string | null {
   if (throttledMs === 0) return null;
-  return `A quota slows this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
+  return `A quota is slowing this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
 }
 
 export function formatReadWarnings(accumulatedWarnings: ReadWarnings): string {

@@ -136,7 +136,7 @@ test('describeLatestEvent describes the latest significant event and its delay a
 test('describeLatestEvent describes a fault without mentioning the time since the previous fault', () => {
   expect(
     describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
-  ).toBe('Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.');
+  ).toBe('Broker 3 was killed (SIGKILL). The controller detects this when its session expires.');
 });
 
 test('describeLatestEvent mentions how long writes were blocked only if that differs from the time since the fault', () => {

@@ -53,7 +53,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await page.getByRole('row', { name: /max\.message\.bytes/ }).click();
   await page.getByRole('button', { name: 'Back to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
-  await expect(log).toContainText('resumes writing');
+  await expect(log).toContainText('resumed writing');
   await page.getByRole('button', { name: 'Close the incident' }).click();
   const question = page.getByRole('dialog', { name: 'Close the incident?' });
   await expect(question).toContainText('Your diagnosis: A setting of topic drill-payments was changed');

@@ -108,7 +108,7 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();
   const group = (title: string) => page.getByRole('region', { name: title });
-  await expect(group('KIP-848, the coordinator assigns')).toContainText('4 partitions moved', { timeout: 90_000 });
+  await expect(group('KIP-848, server-side assignment')).toContainText('4 partitions moved', { timeout: 90_000 });
   await expect(group('Classic, cooperative-sticky')).toContainText('4 partitions moved');
   await expect(group('Classic, eager (range)')).toContainText('6 partitions moved');
   await expect(group('Classic, eager (range)').getByRole('list')).toContainText('Unassigned');

@@ -257,7 +257,7 @@ test('the user’s program is stopped even if the drill fails after its last ste
     brokerScript,
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
-  expect(verdict?.failure).toContain('the check ended with exit code 1');
+  expect(verdict?.failure).toContain('the check command failed with exit code 1');
   // The records must count as handled, even though the `check` command listed their ids before they were produced.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
@@ -308,7 +308,7 @@ test('a drill replaces a topic left by an earlier drill, but not a topic with a 
   const path = join(directory(), 'short.yaml');
   writeFileSync(path, JSON.stringify(file));
   const refused = await engine.runDrill(path, 1);
-  expect(refused.verdict?.failure).toContain('drill-payments holds records that are not a drill’s');
+  expect(refused.verdict?.failure).toContain('drill-payments contains records that no drill wrote');
   const kept = await readAllRecords(createKafkaJsClient(engine.view().bootstrap), 'drill-payments');
   expect(kept.map(({ value }) => value)).toEqual(['a payment of ours']);
   // The second run must replace the topic that the first run left behind.

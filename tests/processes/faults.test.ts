@@ -144,8 +144,8 @@ test.each([
   [['add', 'cut', '--broker', '1', '--ms', '5'], 'fault cut does not take --ms'],
   [['add', 'delay', '--broker', '1'], 'fault delay needs --ms'],
   [['add', 'cut', '--broker', '1', '--direction', 'up'], 'both, in or out'],
-  [['heal'], 'which fault?'],
-  [['clear'], 'which fault?'],
+  [['heal'], 'needs a fault id or --all'],
+  [['clear'], 'needs a fault id or --all'],
   [['mend'], 'it has add, list, heal, drop'],
 ])('fault %j is refused with an error that names the problem', async (args, message) => {
   const result = await runHighwaterCli('fault', ...args);

@@ -63,7 +63,7 @@ export function parseAclOptions(parsed: ParsedArguments): readonly AclView[] {
     if (role === 'consumer' && request.group === '') throw new UsageError('--consumer needs --group');
   }
   if (roles.length === 0 && (resources.length === 0 || operations.length === 0)) {
-    throw new UsageError('give a resource such as --topic, and --operation, --producer or --consumer');
+    throw new UsageError('specify a resource such as --topic, and --operation, --producer or --consumer');
   }
   const acls = [
     ...roles.flatMap((role) => buildAclEntries({ ...request, purpose: role === 'producer' ? 'produce' : 'consume' })),

@@ -40,7 +40,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     throw new ClusterError(
       'PORT_TAKEN',
       message,
-      'choose another one with --port, or leave it out for a free one',
+      'choose another one with --port, or omit --port to use a free one',
       error,
     );
   });

@@ -70,7 +70,7 @@ function fileExistsError(file: string): ClusterError {
   return new ClusterError(
     'CERTIFICATES_EXIST',
     `${file} already exists`,
-    'give another directory with --out, or overwrite it with --force',
+    'specify another directory with --out, or overwrite it with --force',
   );
 }
 
@@ -89,7 +89,7 @@ function formatResult(directory: TlsDirectory, clients: readonly string[], isNew
   const go = franzGoSecuritySettings(security);
   return [
     ...(isNew
-      ? [`Created in ${directory.path}, readable by you only:`, '  ca.pem, ca-key.pem, broker.pem']
+      ? [`Created in ${directory.path}, readable only by you:`, '  ca.pem, ca-key.pem, broker.pem']
       : ['Created:']),
     ...clients.map((name) => `  ${directory.clientFile(name)}  User:CN=${name}`),
     '',

@@ -85,7 +85,7 @@ async function create({ io, parsed, target }: Context): Promise<void> {
 async function setState(context: Context, name: string, action: 'pause' | 'resume' | 'stop'): Promise<void> {
   const { io, parsed, target } = context;
   if (action !== 'resume' && (target.isProduction || parsed.values['dry-run'] === true)) {
-    if (!(await confirm(context, name, action, 'It moves no data until it is resumed.'))) return;
+    if (!(await confirm(context, name, action, 'It transfers no data until it is resumed.'))) return;
   }
   await target.handlers[`connect.${action}`]({ name });
   const participle = { pause: 'paused', resume: 'resumed', stop: 'stopped' }[action];

@@ -24,7 +24,7 @@ export async function run(args: string[]): Promise<number> {
   }
   const target = selectTarget(parsed);
   const { unusedSettings = [] } = target;
-  if (unusedSettings.length > 0) console.error(`highwater: settings that are not used: ${unusedSettings.join(', ')}`);
+  if (unusedSettings.length > 0) console.error(`highwater: unused settings: ${unusedSettings.join(', ')}`);
   const { settings, secrets } = await resolveTargetConnection(target);
   const connection = resolveConnectionSettings(settings, secrets);
   const runtime = nodeRuntime();
@@ -65,5 +65,5 @@ function verdictText({ ok, brokers, clusterId, steps }: ConnectionReport): strin
   if (ok) return `\nClients with these settings can use cluster ${clusterId ?? 'without an id'}.`;
   if (brokers.length === 0) return `\n${explainNoBrokersFound(steps)}`;
   const lost = brokers.filter(({ reachable }) => !reachable).map(({ id }) => id);
-  return `\nClients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
+  return `\nClients will connect and then hang, because this machine can't reach broker ${lost.join(', ')}.`;
 }

@@ -82,7 +82,7 @@ async function heal(
   verb: 'heal' | 'clear',
 ): Promise<number> {
   const all = parsed.values['all'] === true || (ids.length === 1 && ids[0] === 'all');
-  if (!all && ids.length === 0) throw new UsageError('which fault? Give its id, or --all');
+  if (!all && ids.length === 0) throw new UsageError('fault heal needs a fault id or --all');
   const directory = selectLocalDataDir(parsed);
   const done = `${verb}ed`;
   let count = ids.length;
@@ -95,7 +95,7 @@ async function heal(
 /** Discards the request or response that an injected `hold` fault is delaying, and closes its connection. */
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
-  if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give exactly one fault id');
+  if (faultId === undefined || more.length > 0) throw new UsageError('fault drop needs exactly one fault id');
   await requestRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;

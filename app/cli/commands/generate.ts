@@ -144,7 +144,7 @@ async function keyPlanFromRegistry(
   // Check for a key schema only to print a hint. Plain keys do not need the registry, so registry errors are ignored.
   const unused = await planFromRegistry(parsed, topic, 'key', opened).catch(() => null);
   if (unused !== null)
-    io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them by their schema`);
+    io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them with their schema`);
   return null;
 }
 

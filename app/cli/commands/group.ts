@@ -167,7 +167,7 @@ async function reset(
   const plan = await client.request('groups.previewReset', input);
   if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
   if (plan.rows.length === 0)
-    throw new ClusterError('NOTHING_TO_RESET', `${groupId} has no offsets`, 'name a topic with --topic');
+    throw new ClusterError('NOTHING_TO_RESET', `${groupId} has no offsets`, 'specify a topic with --topic');
   const effect = `skips ${plural(plan.skipped, 'offset')} and reads ${plural(plan.readAgain, 'offset')} again`;
   const preview = {
     text: `After this reset, ${groupId} on ${target.name} ${effect}:\n${resetTable(plan.rows)}`,

@@ -89,7 +89,7 @@ async function clusterFor(
   subject: string,
 ): Promise<McpClusterConnection> {
   if (name !== undefined && listClusters === undefined) {
-    throw new Error('this server reaches one cluster only; the user can start it with --all-clusters');
+    throw new Error('this server is limited to one cluster; the user can start it with --all-clusters');
   }
   log(`highwater mcp: ${tool} ${subject}`.trimEnd() + (name === undefined ? '' : ` on ${name}`));
   const opened = await cluster(name);
@@ -178,7 +178,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
   server.registerTool(
     'explain_lag',
     {
-      description: `Why a consumer group is behind: polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
+      description: `Explains why a consumer group is lagging. Polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
       inputSchema: z.strictObject({ ...onCluster, group: z.string() }),
       annotations: reads,
     },
@@ -190,7 +190,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       await pause(lagPollIntervalMs);
       await cluster.refresh();
       const now = await poll();
-      if (now === null) throw new Error(`there is no group ${group}; list_groups names them`);
+      if (now === null) throw new Error(`there is no group ${group}; list_groups lists the groups`);
       const report = explainLag(before, now, performance.now() - startMs);
       const { status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(
         cluster.request,
@@ -246,7 +246,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
         timeZone: z
           .string()
           .optional()
-          .describe('of dates in the expression, such as UTC; default: that of this machine'),
+          .describe('time zone of dates in the expression, such as UTC; default: the local time zone'),
       }),
       annotations: reads,
     },
@@ -297,7 +297,7 @@ function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
     async ({ name, seed }) => {
       log(`highwater mcp: run_drill ${name}`);
       const plan = library.drills().find((each) => each.name === name);
-      if (plan === undefined) throw new Error(`there is no drill ${name}; list_drills names them`);
+      if (plan === undefined) throw new Error(`there is no drill ${name}; list_drills lists the drills`);
       const dataDir = makeTemporaryDirectory('highwater-drill-');
       const { state, steps, verdict } = await runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript });
       return toolResult({

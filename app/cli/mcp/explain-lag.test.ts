@@ -38,7 +38,7 @@ test('explains an unknown lag by naming the partition whose log end offset is mi
 
 test('explains a steady pace, an offset reset, manual assignment and a group that appears in only one sample', () => {
   const before = group([partition(0, 100, 200)]);
-  expect(why(before, group([partition(0, 200, 300)]))).toContain('keeps pace');
+  expect(why(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
   expect(why(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
   const unseen = explainLag(null, group([partition(0, 190, 210)]), 2000).why;
@@ -48,7 +48,7 @@ test('explains a steady pace, an offset reset, manual assignment and a group tha
 test('names the partition with most of the lag and any unassigned partition', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
-  expect(why(before, now)).toContain('No member reads orders-1.');
+  expect(why(before, now)).toContain('No member is reading orders-1.');
   expect(why(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });
 

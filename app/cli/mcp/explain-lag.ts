@@ -62,7 +62,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
   const causes: string[] = [];
   const behind = partitions.filter(({ lag }) => (lag ?? 0) > 0);
   const unowned = behind.filter(({ member }) => member === null).map(({ partition }) => partition);
-  if (unowned.length > 0) causes.push(`No member reads ${unowned.join(', ')}.`);
+  if (unowned.length > 0) causes.push(`No member is reading ${unowned.join(', ')}.`);
   const stuck = behind.filter(({ member, committedPerSecond }) => member !== null && committedPerSecond === 0);
   if (stuck.length > 0) {
     const names = stuck.map(({ partition }) => partition).join(', ');
@@ -76,7 +76,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
   const slower = behind.filter((each) => (each.committedPerSecond ?? 0) > 0 && isFallingBehind(each));
   for (const { partition, committedPerSecond, writtenPerSecond } of slower) {
     causes.push(
-      `${partition} falls behind: ${writtenPerSecond ?? 0} records/s written, ${committedPerSecond ?? 0} committed.`,
+      `${partition} is falling behind: ${writtenPerSecond ?? 0} records/s written, ${committedPerSecond ?? 0} committed.`,
     );
   }
   const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotShare);
@@ -99,7 +99,7 @@ function paceOf(behind: LagReport['partitions']): string {
     return `Unknown: the first poll had no offsets for ${unmeasured.map(({ partition }) => partition).join(', ')}.`;
   }
   return behind.some(({ committedPerSecond, writtenPerSecond }) => committedPerSecond === writtenPerSecond)
-    ? 'The group keeps pace: it commits as fast as records are written.'
+    ? 'The group is keeping up: it commits as fast as records are written.'
     : 'The group is catching up: it commits faster than records are written.';
 }
 

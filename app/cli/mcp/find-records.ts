@@ -77,7 +77,7 @@ export async function findRecords(
   let scanned = 0;
   let failed: RecordSearchResult['failed'];
   let undecoded: readonly UndecodedCountByReason[] = [];
-  const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`);
+  const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`);
   let readWarnings = noReadWarnings;
   const endMs = nowMs() + searchMsMax;
   for (;;) {

@@ -7,9 +7,9 @@ export function formatExternalListenerLines(topology: Topology): string[] {
   if (bootstrap === null) return [];
   const isOpen = topology.secured?.users === undefined && topology.secured?.tls?.clientAuth !== 'required';
   return [
-    `  elsewhere  ${bootstrap}`,
+    `  external   ${bootstrap}`,
     ...(isOpen
-      ? ['             open to every machine that reaches this one; --user NAME:PASSWORD requires a login']
+      ? ['             open to every machine that can reach this one; --user NAME:PASSWORD requires a login']
       : []),
   ];
 }

@@ -10,7 +10,7 @@ const soonDays = 30;
  */
 export function formatPlaintextWarningLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
-    ? ['  plaintext  closed: only Highwater itself reaches that port']
+    ? ['  plaintext  closed: only Highwater itself can use that port']
     : [
         '  note       every user account on this machine has full access to this cluster over the plaintext port;',
         '             "--sasl --user NAME:PASSWORD --plaintext closed" requires a login',

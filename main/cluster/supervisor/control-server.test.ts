@@ -47,8 +47,10 @@ test('the control server validates request inputs, and rejects requests for othe
   const expression = 'é\n'.repeat(100_000);
   expect(await world.settle(request('messages.checkExpression', { expression }))).toEqual({ problem: expression });
   await expect(world.settle(request('broker.kill', { brokerId: -1 }))).rejects.toMatchObject({ code: 'BAD_INPUT' });
-  await expect(world.settle(request('broker.kill', { brokerId: 1 }, 'other'))).rejects.toThrow('only one cluster');
-  await expect(world.settle(request('workspaces.list', {}))).rejects.toThrow('only one cluster');
+  await expect(world.settle(request('broker.kill', { brokerId: 1 }, 'other'))).rejects.toThrow(
+    'limited to one cluster',
+  );
+  await expect(world.settle(request('workspaces.list', {}))).rejects.toThrow('limited to one cluster');
   await world.settle(request('broker.kill', { brokerId: 2 }));
   expect(killed).toEqual([2]);
 });

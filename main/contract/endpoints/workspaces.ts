@@ -38,7 +38,7 @@ const storeFile = v.pipe(v.string(), v.base64(), v.maxLength(2 * 1024 * 1024));
 
 const registrySchema = v.object({
   name: v.optional(v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60))),
-  url: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
+  url: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is required'), v.maxLength(4096)),
   login: v.picklist(registryAuthMethods),
   user: v.pipe(v.string(), v.maxLength(256)),
   readOnly: v.boolean(),
@@ -54,7 +54,7 @@ const registrySchema = v.object({
 
 const externalSchema = v.object({
   kind: v.literal('external'),
-  bootstrap: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
+  bootstrap: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is required'), v.maxLength(4096)),
   protocol: v.picklist(securityProtocols),
   mechanism: v.picklist(saslMechanisms),
   user: v.pipe(v.string(), v.maxLength(256)),
@@ -64,7 +64,7 @@ const externalSchema = v.object({
       v.object({ from: v.literal('environment'), variable: v.pipe(v.string(), v.maxLength(256)) }),
       v.object({
         from: v.literal('file'),
-        path: v.pipe(v.string(), v.trim(), v.minLength(1, 'a file is needed'), v.maxLength(4096)),
+        path: v.pipe(v.string(), v.trim(), v.minLength(1, 'a file is required'), v.maxLength(4096)),
         profile: v.pipe(v.string(), v.trim(), v.maxLength(256)),
       }),
     ]),
@@ -76,7 +76,7 @@ const externalSchema = v.object({
       extensions: v.record(v.string(), v.string()),
     }),
   ),
-  awsRegion: v.optional(v.pipe(v.string(), v.trim(), v.regex(/^[a-z0-9-]{0,40}$/, 'is not a region'))),
+  awsRegion: v.optional(v.pipe(v.string(), v.trim(), v.regex(/^[a-z0-9-]{0,40}$/, 'is not a valid region'))),
   authority: v.nullable(pem),
   certificate: v.nullable(pem),
   registry: v.optional(registrySchema),

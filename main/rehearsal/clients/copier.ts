@@ -303,7 +303,7 @@ export class Copier {
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#isFrozen = false;
     this.#thaw = null;
-    this.#addMark('frozen', 'resumed: continues where it stopped');
+    this.#addMark('frozen', 'resumed where it had stopped');
   }
 
   #copiesOf({ partition, offsets }: CopyBatch) {
@@ -368,7 +368,7 @@ export class Copier {
       try {
         const code = (await attempt()) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
         if (code === ErrorCode.NONE) return;
-        if (fencing.has(code)) throw new Fenced(`${what} was refused with ${errorName(code)}`);
+        if (fencing.has(code)) throw new Fenced(`${what} was rejected with ${errorName(code)}`);
         if (!isRetriable(code)) throw new Error(`${what}: ${errorName(code)}`);
         failure = errorName(code);
       } catch (error) {

@@ -269,28 +269,28 @@ export class PacedProducer {
     const base = { atMs: this.#nowMs, client: plan.name, partition: where };
     if (event.type === 'new-epoch') {
       // Omit the epoch number, so that repeated events have the same text and are merged on the timeline.
-      addMark({ ...base, kind: 'note', text: `continues with a new producer epoch on ${where}` });
+      addMark({ ...base, kind: 'note', text: `switched to a new producer epoch on ${where}` });
       return;
     }
     if (event.type === 'refreshed') {
       const { leader, isNew } = event;
       if (isNew)
-        addMark({ ...base, kind: 'leader', text: `learns from metadata that broker ${leader} leads ${where}` });
-      else if (leader < 0) addMark({ ...base, kind: 'refresh', text: `refreshes metadata: ${where} has no leader` });
-      else addMark({ ...base, kind: 'refresh', text: `refreshes metadata: broker ${leader} leads ${where}` });
+        addMark({ ...base, kind: 'leader', text: `learned from metadata that broker ${leader} leads ${where}` });
+      else if (leader < 0) addMark({ ...base, kind: 'refresh', text: `refreshed metadata: ${where} has no leader` });
+      else addMark({ ...base, kind: 'refresh', text: `refreshed metadata: broker ${leader} leads ${where}` });
       return;
     }
     if (event.type === 'recovered') {
-      addMark({ ...base, kind: 'recovered', text: `resumes writing to ${where}` });
+      addMark({ ...base, kind: 'recovered', text: `resumed writing to ${where}` });
       return;
     }
     if (event.type === 'unreachable') {
-      addMark({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retries` });
+      addMark({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retrying` });
       return;
     }
     this.refusals.set(event.error, (this.refusals.get(event.error) ?? 0) + 1);
-    if (event.type === 'retry') addMark({ ...base, kind: 'error', text: `${event.error} from ${where}: retries` });
-    else addMark({ ...base, kind: 'failed', text: `gives up on ${where}: ${event.error}` });
+    if (event.type === 'retry') addMark({ ...base, kind: 'error', text: `${event.error} from ${where}: retrying` });
+    else addMark({ ...base, kind: 'failed', text: `gave up on ${where}: ${event.error}` });
   }
 }
 

@@ -11,10 +11,10 @@ test('presets with retries=0 do not warn that retries can duplicate or reorder r
     expect(sentence(name, 'enableIdempotence')).toBe('Nothing is sent twice: there are no retries.');
     expect(sentence(name, 'maxInFlightRequestsPerConnection')).toContain('Without retries they stay in order');
     for (const setting of Object.keys(settings) as ProducerSettingName[]) {
-      expect(sentence(name, setting), setting).not.toMatch(/retried|retry comes|between two retries/);
+      expect(sentence(name, setting), setting).not.toMatch(/retried|retry is sent|between two retries/);
     }
   }
-  expect(sentence('no-idempotence', 'maxInFlightRequestsPerConnection')).toContain('can land behind a later one');
+  expect(sentence('no-idempotence', 'maxInFlightRequestsPerConnection')).toContain('can be written after a later one');
 });
 
 test('the explanation of acks=all warns that the ISR can be the leader alone', () => {

@@ -91,7 +91,7 @@ export const presets: readonly ProducerPreset[] = [
     name: 'kafka-defaults',
     title: 'Kafka 4.3 defaults',
     isSafe: true,
-    summary: 'What a Java producer does when nothing is set.',
+    summary: 'The Java producer’s default settings.',
     settings: kafkaDefaults,
   },
   {
@@ -151,7 +151,7 @@ export function explainSetting(name: ProducerSettingName, settings: ProducerSett
       return explainAcks(settings.acks);
     case 'enableIdempotence':
       if (settings.enableIdempotence)
-        return 'Batches carry a producer id and sequence numbers, so the leader drops a repeated batch and refuses a gap. A program that sends its records again after a restart still writes duplicates.';
+        return 'Batches carry a producer id and sequence numbers, so the leader drops a repeated batch and rejects a gap. A program that sends its records again after a restart still writes duplicates.';
       if (settings.retries === 0) return 'Nothing is sent twice: there are no retries.';
       return 'If the response to a batch is lost, its retry is appended a second time. The leader can’t recognise it.';
     case 'retries':
@@ -162,13 +162,13 @@ export function explainSetting(name: ProducerSettingName, settings: ProducerSett
         return `Up to ${settings.maxInFlightRequestsPerConnection} requests per broker are in flight at a time. Sequence numbers keep their order.`;
       if (settings.retries === 0)
         return `Up to ${settings.maxInFlightRequestsPerConnection} requests per broker are in flight at a time. Without retries they stay in order.`;
-      return 'With several requests in flight and no sequence numbers, a retried batch can land behind a later one.';
+      return 'With several requests in flight and no sequence numbers, a retried batch can be written after a later one.';
     case 'lingerMs':
       return settings.lingerMs === 0
         ? 'A batch is sent as soon as the connection is free, even with one record in it.'
         : `A batch that is not full waits ${settings.lingerMs} ms for more records: higher latency, fewer requests.`;
     case 'batchSize':
-      return `A batch of a partition is full at ${settings.batchSize / 1024} KiB and is then sent immediately.`;
+      return `A partition’s batch is full at ${settings.batchSize / 1024} KiB and is then sent immediately.`;
     case 'compressionType':
       return settings.compressionType === 'none'
         ? 'Records are sent and stored uncompressed: less CPU, more network and disk.'
@@ -184,7 +184,7 @@ export function explainSetting(name: ProducerSettingName, settings: ProducerSett
       return `Unsent records wait in ${settings.bufferMemory / 1_048_576} MiB of memory. When it is full, send blocks.`;
     case 'retryBackoffMs':
       if (settings.retries === 0) return 'Unused: there are no retries.';
-      return `The first retry comes after ${settings.retryBackoffMs} ms. The wait doubles each time.`;
+      return `The first retry is sent after ${settings.retryBackoffMs} ms. The wait doubles each time.`;
     case 'retryBackoffMaxMs':
       if (settings.retries === 0) return 'Unused: there are no retries.';
       return `The longest wait between two retries is ${settings.retryBackoffMaxMs} ms.`;

@@ -149,7 +149,7 @@ class HistoryCheck {
         const copies = byName.get(recordNameKey(event)) ?? [];
         if (event.type === 'acknowledged') this.#checkAcknowledged(event, log, copies);
         else if (event.isRefused && copies[0] !== undefined) {
-          const what = `${recordNameKey(event)} was refused (${event.error}) and is at offset ${copies[0].offset}`;
+          const what = `${recordNameKey(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
           this.#violation('refused-but-written', log, what);
         }
       }

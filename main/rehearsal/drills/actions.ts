@@ -108,7 +108,7 @@ async function actOnLoad(action: LoadAction, { world, client, clients }: ActionC
     case 'stopMember':
     case 'crashMember': {
       const member = clients.groups.get(action.group)?.takeFirst() ?? null;
-      if (member === null) throw new ClusterError('NO_MEMBER', `group ${action.group} has no member left`);
+      if (member === null) throw new ClusterError('NO_MEMBER', `group ${action.group} has no members left`);
       if (action.kind === 'crashMember') member.crash();
       else await member.stop();
       return resultWithDetail(member.name);
@@ -160,7 +160,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
   switch (action.kind) {
     case 'killProgram':
       await program.restart();
-      return 'started again';
+      return 'restarted';
     case 'programWorks':
       if (!(await program.recover()))
         throw new ClusterError('STANDS_STILL', `${action.program} is not processing records`);

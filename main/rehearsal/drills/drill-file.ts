@@ -22,9 +22,9 @@ import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serd
 /** Kafka's rules for topic names, with a lower length limit that leaves room for the run's prefix. */
 const topicName = v.pipe(
   v.string(),
-  v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name has letters, digits, ".", "_" and "-", at most 200'),
+  v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name must be at most 200 letters, digits, ".", "_" and "-"'),
 );
-const partition = v.pipe(v.string(), v.regex(/^.+-\d+$/, 'a partition is written TOPIC-N, like payments-0'));
+const partition = v.pipe(v.string(), v.regex(/^.+-\d+$/, 'a partition must be written as TOPIC-N, like payments-0'));
 
 const keys = v.union([
   v.literal('none'),
@@ -334,7 +334,7 @@ export const isActionName = (key: string): boolean => Object.hasOwn(allActions, 
 /** An invalid drill file. The error lists the problems that were found. */
 export class DrillFileError extends InvalidFileError {
   readonly code = 'BAD_DRILL';
-  readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json gives editors completion';
+  readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json enables completion in editors';
   constructor(where: string, problems: readonly string[]) {
     super(`${where} is not a valid drill file`, problems);
   }

@@ -58,7 +58,7 @@ export class DrillLibrary {
       throw new ClusterError(
         'UNKNOWN_DRILL',
         `there is no drill "${nameOrPath}", and no file of that name${near === null ? '' : `; did you mean ${near}?`}`,
-        'highwater drill list shows the drills; or give the path of a drill file',
+        'highwater drill list shows the drills; or specify the path of a drill file',
       );
     }
     return this.#read(nameOrPath, nameOrPath);

@@ -4,21 +4,21 @@ import * as v from 'valibot';
 
 export const drillIdentifierSchema = v.pipe(
   v.string(),
-  v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name has lower-case letters, digits and "-", at most 49'),
+  v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name must be at most 49 lower-case letters, digits and "-"'),
 );
 
 export const positiveIntegerSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 export const configsSchema = v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]));
 
-const durationForm = 'a duration is like 250ms, 10s or 2m';
+const durationForm = 'expected a duration like 250ms, 10s or 2m';
 /** A duration: a string such as `10s` or `250ms`, or a number of milliseconds. */
 export const durationSchema = v.union(
   [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationForm)), v.pipe(v.number(), v.minValue(0))],
   durationForm,
 );
 
-const offsetForm = 'an offset is like 10s or -2m';
+const offsetForm = 'expected an offset like 10s or -2m';
 /** A duration that may be negative. */
 export const signedDurationSchema = v.union(
   [v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m)$/, offsetForm)), v.number()],
@@ -29,7 +29,7 @@ export const brokerRoleSchema = v.pipe(
   v.string(),
   v.minLength(1),
   v.description(
-    'Who: "leader of TOPIC-N", "follower of TOPIC-N", "other follower of TOPIC-N", "follower in ISR of TOPIC-N", ' +
+    'A broker: "leader of TOPIC-N", "follower of TOPIC-N", "other follower of TOPIC-N", "follower in ISR of TOPIC-N", ' +
       '"plain follower of TOPIC-N" (not the controller), "active controller", "other voter", "coordinator of GROUP", "broker N", or a name given with `as`',
   ),
 );

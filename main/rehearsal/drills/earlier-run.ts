@@ -32,7 +32,7 @@ export async function removeEarlierTopic(client: ClusterClient, clock: Clock, na
   if (!messages.every(isDrillRecord)) {
     throw new ClusterError(
       'TOPIC_HAS_RECORDS',
-      `${name} holds records that are not a drill’s, and the drill would replace it`,
+      `${name} contains records that no drill wrote, and the drill would replace it`,
       'give the topic another name in the drill file, or delete it yourself',
     );
   }

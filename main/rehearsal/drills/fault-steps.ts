@@ -45,7 +45,7 @@ export const faultSteps = Object.fromEntries(
 ) as Readonly<Record<StepName<FaultKind>, StepSchema>>;
 
 const renamed = (schema: StepSchema, currentName: string): StepSchema =>
-  v.pipe(schema, v.description(`Old spelling of ${currentName}`));
+  v.pipe(schema, v.description(`Former name of ${currentName}`));
 
 export const legacyFaultSteps = {
   fullDisk: renamed(faultSteps.diskFull, 'diskFull'),

@@ -57,13 +57,13 @@ ${steps}
     ['  - wait: 1s\nexpect: { losst: 0 }', 'line 9', 'did you mean "lost"?'],
     ['  - wait: 1s\ngroups: { billing: { members: 1 } }', 'line 9', 'groups.billing.topic is missing'],
     ['  - kill: leader of payment-0', 'line 8', 'there is no topic "payment" (known: payments)'],
-    ['  - kill: victim', 'line 8', 'no step before it has `as`'],
+    ['  - kill: victim', 'line 8', 'no earlier step has `as`'],
     ['  - kill: The Leader', 'line 8', 'is not a role'],
-    ['  - wait: 1s\n  - wait: soon', 'line 9', 'a duration is like 250ms'],
+    ['  - wait: 1s\n  - wait: soon', 'line 9', 'expected a duration like 250ms'],
     ['  - wait: 1s\n    kill: broker 1', 'line 8', 'write two steps'],
     ['  - slowDisk: { of: broker 1 }', 'line 8', 'it needs by or write'],
     ['  - hold: { api: Fetsch, to: broker 1 }', 'line 8', 'did you mean Fetch?'],
-    ['  - clockSkew: { of: broker 1, by: soon }', 'line 8', 'an offset is like 10s or -2m'],
+    ['  - clockSkew: { of: broker 1, by: soon }', 'line 8', 'expected an offset like 10s or -2m'],
     ['  - delay: { of: broker 1, by: 20m }', 'line 8', 'the delay in ms must be 0 to 600000'],
     ['  - wait: { newLeader: payments-7 }', 'line 8', 'payments has 2 partitions'],
     ['  - wait: { acknowledged: { by: nobody, more: 1 } }', 'line 8', 'there is no producer "nobody"'],
@@ -81,16 +81,16 @@ ${steps}
   });
 
   test.each([
-    ['cut: { of: broker 1, from: clients, direction: out }', 'Drop what broker 1 sends to its clients'],
+    ['cut: { of: broker 1, from: clients, direction: out }', 'Drop traffic from broker 1 to its clients'],
     ['cut: { of: broker 1 }', 'Cut broker 1 off from the other brokers'],
-    ['delay: { of: broker 1, by: 2s }', 'Delay what broker 1 and the other brokers send each other by 2 s'],
+    ['delay: { of: broker 1, by: 2s }', 'Delay traffic between broker 1 and the other brokers by 2 s'],
     [
       'loss: { of: broker 1, from: [broker 2, clients], percent: 5, direction: in }',
-      'Lose 5 % of what broker 2 and its clients send to broker 1',
+      'Lose 5 % of traffic from broker 2 and its clients to broker 1',
     ],
     [
       'bandwidth: { of: broker 1, from: broker 2, bytesPerSecond: 9000, direction: out }',
-      'Limit what broker 1 sends to broker 2 to 9000 bytes/s',
+      'Limit traffic from broker 1 to broker 2 to 9000 bytes/s',
     ],
     [
       'hold: { api: Produce, from: clients, to: broker 1, message: answer, for: 5s }',
@@ -98,7 +98,7 @@ ${steps}
     ],
     [
       'flap: { of: broker 1, from: clients, every: 500ms }',
-      'Cut and restore what broker 1 and its clients send each other every 500 ms',
+      'Cut and restore traffic between broker 1 and its clients every 500 ms',
     ],
     [
       'hold: { api: Fetch, from: checkout, to: broker 1 }',

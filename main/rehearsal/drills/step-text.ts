@@ -20,7 +20,7 @@ export function describeStep(action: DrillAction): string {
     case 'broker':
       return `${brokerVerbs[action.verb]} ${roleText(action.who)}`;
     case 'rollingRestart':
-      return 'Restart the brokers one after another';
+      return 'Restart the brokers one at a time';
     case 'fault':
       return faultText(action);
     case 'dropMessages':
@@ -36,11 +36,10 @@ function faultText({ fault, of, from, direction, amounts }: Extract<DrillAction,
   const { on, step } = faultKindDefinition(fault);
   const broker = roleText(of);
   const others = on === 'message' ? senderText(from, amounts) : from.map(peerText).join(' and ') || 'the other brokers';
-  const isOne = from.length === 1 && typeof from[0] !== 'string';
   const traffic = {
-    both: `what ${broker} and ${others} send each other`,
-    out: `what ${broker} sends to ${others}`,
-    in: `what ${others} ${isOne ? 'sends' : 'send'} to ${broker}`,
+    both: `traffic between ${broker} and ${others}`,
+    out: `traffic from ${broker} to ${others}`,
+    in: `traffic from ${others} to ${broker}`,
   }[direction];
   return step(amounts, { broker, others, traffic, isBothWays: direction === 'both' });
 }
@@ -75,9 +74,9 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'poison':
       return `Send group ${action.group} a record that its programs can’t process`;
     case 'sendDeadLetters':
-      return `Let group ${action.group} send such records to its dead letter topic`;
+      return `Make group ${action.group} send unprocessable records to its dead letter topic`;
     case 'work':
-      return `Let the members of group ${action.group} take ${formatFaultDuration(action.perRecordMs)} per record`;
+      return `Make the members of group ${action.group} take ${formatFaultDuration(action.perRecordMs)} per record`;
     case 'restartClient':
       return `Restart the processes of ${action.client}`;
     case 'rollBackClient':
@@ -118,7 +117,7 @@ const brokerVerbs = {
   restart: 'Restart',
   pause: 'Freeze',
   resume: 'Resume',
-  powerLoss: 'Cut the power of',
+  powerLoss: 'Cut power to',
 } as const;
 
 export function describeWait({ wait, withinMs }: WaitWithTimeout): string {
@@ -140,7 +139,7 @@ function conditionText(wait: WaitCondition): string {
     case 'failed':
       return `${formatCount(wait.more)} records of ${wait.by} have failed permanently`;
     case 'refused':
-      return `${wait.by} is refused${wait.error === null ? '' : ` with ${wait.error}`}`;
+      return `${wait.by} is rejected${wait.error === null ? '' : ` with ${wait.error}`}`;
     case 'answered':
       return `${wait.by} is acknowledged within ${formatFaultDuration(wait.withinMs)}`;
     case 'well':

@@ -45,7 +45,7 @@ export function incidentText(report: IncidentReport): string {
   } else lines.push(`fixed             ${recoveryText}`);
   lines.push('', 'Signs of the cause');
   for (const { atMs, sees, screen, metric, command } of report.signals) {
-    lines.push(`  ${atMs === null ? 'not this time' : after(atMs)}: ${sees}`, `    on the screens   ${screen}`);
+    lines.push(`  ${atMs === null ? 'not observed' : after(atMs)}: ${sees}`, `    in the app       ${screen}`);
     if (command !== null) lines.push(`    Kafka's tools    ${command}`);
     if (metric !== null) lines.push(`    metrics          ${metric}`);
   }

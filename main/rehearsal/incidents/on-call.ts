@@ -114,7 +114,7 @@ export class OnCallSession {
     this.#requireOpen();
     const known = this.#options.places[kind];
     if (known.includes(place)) return;
-    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `there are ${known.join(', ')}`);
+    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `valid values: ${known.join(', ')}`);
   }
 }
 

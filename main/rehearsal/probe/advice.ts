@@ -67,7 +67,7 @@ const commitAfter: ByLibrary = {
   share:
     'Set share.acknowledgement.mode=explicit, and call acknowledge() for a record only after its result is stored.',
   external:
-    'Commit the offset only after the database transaction or the call has succeeded, and turn automatic commits off if they come earlier. With several workers, commit only up to the oldest unfinished record.',
+    'Commit the offset only after the database transaction or the call has succeeded, and turn automatic commits off if they can happen earlier. With several workers, commit only up to the oldest unfinished record.',
   spring: 'Wait for the write in the listener (kafkaTemplate.send(…).get()), so that the container commits after it.',
   faststream: 'Set ack_policy=AckPolicy.NACK_ON_ERROR on the subscriber. The default policy commits on a timer.',
   nestjs: 'Await the write in the handler: await lastValueFrom(client.emit(…)).',
@@ -75,27 +75,27 @@ const commitAfter: ByLibrary = {
   'kafka-go': 'Use FetchMessage, and call CommitMessages after the write. ReadMessage commits as soon as it reads.',
   'franz-go': 'Use kgo.DisableAutoCommit(), wait for ProduceSync, then call CommitRecords.',
   kafkajs:
-    'Await producer.send() inside eachMessage, so that the automatic commit comes after it. Or set autoCommit: false and call consumer.commitOffsets() after the write.',
+    'Await producer.send() inside eachMessage, so that the automatic commit happens after it. Or set autoCommit: false and call consumer.commitOffsets() after the write.',
   java: 'Set enable.auto.commit=false, wait for the writes (producer.flush()), then call consumer.commitSync().',
   librdkafka:
     'Set enable.auto.commit to false, call producer.flush(), then commit(asynchronous=False). Or set enable.auto.offset.store to false and store each offset once its result is delivered.',
   'kafka-python': 'Set enable_auto_commit=False, wait for the writes (producer.flush()), then call consumer.commit().',
   other:
-    'Commit the offset only after the write is acknowledged. Turn automatic commits off if they come earlier. With several workers, commit only up to the oldest unfinished record.',
+    'Commit the offset only after the write is acknowledged. Turn automatic commits off if they can happen earlier. With several workers, commit only up to the oldest unfinished record.',
 };
 
 const stopOnErrors: ByLibrary = {
   share: 'Check the result of each write. After an error, acknowledge the record with RELEASE.',
-  external: 'Check the result of each write to the sink. After an error don’t commit: process the record again.',
+  external: 'Check the result of each write to the sink. After an error, don’t commit: process the record again.',
   producer: 'Wait for the acknowledgement of each write, and report an error to the caller if it fails.',
   spring:
-    'Let the exception of kafkaTemplate.send(…).get() leave the listener, and give DefaultErrorHandler an unlimited back-off or a DeadLetterPublishingRecoverer. By default it logs the record and commits after ten attempts.',
-  faststream: 'Set ack_policy=AckPolicy.NACK_ON_ERROR, and let the exception leave the handler.',
-  kafkajs: 'Let the error of producer.send() leave eachMessage: kafkajs then reads the record again.',
-  java: 'Check the future or the callback of producer.send(). After an error don’t commit: seek back to the record.',
-  librdkafka: 'Check the delivery report of each write. After an error don’t commit: seek back to the record.',
-  'kafka-python': 'Call get() on the future of producer.send(). After an error don’t commit: seek back to the record.',
-  other: 'Check the result of each write. After an error don’t commit: read the record again.',
+    'Let the exception of kafkaTemplate.send(…).get() propagate from the listener, and give DefaultErrorHandler an unlimited back-off or a DeadLetterPublishingRecoverer. By default it logs the record and commits after ten attempts.',
+  faststream: 'Set ack_policy=AckPolicy.NACK_ON_ERROR, and let the exception propagate from the handler.',
+  kafkajs: 'Let the error of producer.send() propagate from eachMessage: kafkajs then reads the record again.',
+  java: 'Check the future or the callback of producer.send(). After an error, don’t commit: seek back to the record.',
+  librdkafka: 'Check the delivery report of each write. After an error, don’t commit: seek back to the record.',
+  'kafka-python': 'Call get() on the future of producer.send(). After an error, don’t commit: seek back to the record.',
+  other: 'Check the result of each write. After an error, don’t commit: read the record again.',
 };
 
 const fromBeginning: ByLibrary = {
@@ -148,7 +148,7 @@ const sameId: ByLibrary = {
 const endOnFailure: ByLibrary = {
   kafkajs:
     'kafkajs stops its consumer after an error that it can’t retry, but the process keeps running. End the process on consumer.events.CRASH when payload.restart is false, so that it is restarted.',
-  other: 'Let the process end when its consumer or producer fails permanently, so that it is restarted.',
+  other: 'Exit the process when its consumer or producer fails permanently, so that it is restarted.',
 };
 
 const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
@@ -166,7 +166,7 @@ const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<Probe
     advice: pick(stopOnErrors, traits),
   }),
   'starts-at-end': ({ when, traits }) => ({
-    title: 'Without a committed offset it starts at the end',
+    title: 'Without a committed offset, it starts at the end',
     why: `${sentence(when)}, before it had committed anything in this partition. After the restart it read from the end of the log, and skipped the records in between.`,
     advice: pick(fromBeginning, traits),
   }),

@@ -124,7 +124,7 @@ export class ProbeRun {
     this.#apiUsage = program.conversation.steps(program.workingMs);
     if (irregularity !== null) {
       throw new ProgramNotReadyError(
-        `the program is too irregular to judge: ${irregularity}`,
+        `the program is too inconsistent to evaluate: ${irregularity}`,
         'the number of results may depend on the record’s {number}, but not on its id, on chance or on other records',
       );
     }

@@ -76,7 +76,7 @@ function sequenceDiagramHtml({ conversation, moments }: ProbeReport): string {
       .join('');
   const part = (title: string, html: string): string =>
     html === '' ? '' : `<tr class="phase"><td>${title}</td><td class="wire"></td><td></td></tr>${html}`;
-  return `<h2>Its requests, and what happened when each was disturbed</h2>
+  return `<h2>Requests and the effect of each disturbance</h2>
 <table class="talk"><tr><th>program</th><th style="text-align:right">cluster</th><th></th></tr>
 ${part('at startup', rows('start'))}${part('while processing', rows('work'))}</table>`;
 }
@@ -103,5 +103,5 @@ function listHtml({ moments }: ProbeReport): string {
     (result) =>
       `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeProbeTrial(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
-  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>took</th></tr>${rows.join('')}</table>`;
+  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>duration</th></tr>${rows.join('')}</table>`;
 }

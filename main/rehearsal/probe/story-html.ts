@@ -28,7 +28,7 @@ export function renderLostRecordHistory(story: LostRecordHistory, moment: ProbeM
         : `<span class="soft">${afterMs < 0 ? '−' : '+'}${formatDuration(Math.abs(afterMs))}</span>`;
     return `<li class="${kind}"><b>${text(title)}</b><span>${text(detail)}</span>${time}</li>`;
   });
-  return `<h2>Story of a lost record</h2><p><code>${text(story.id)}</code></p><ol class="story">${items.join('')}</ol>`;
+  return `<h2>History of a lost record</h2><p><code>${text(story.id)}</code></p><ol class="story">${items.join('')}</ol>`;
 }
 
 function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly StoryStep[] {

@@ -61,5 +61,5 @@ export function explainInconclusiveProbe({
     return outcome === 'not reached' && isRequiredTrial(moment, promise);
   });
   if (open === undefined) return null;
-  return `"${describeProbeTrial(open.moment)}" ${open.outcome === 'undecided' ? `gave no evidence: ${open.note}` : 'was not reached'}`;
+  return `"${describeProbeTrial(open.moment)}" ${open.outcome === 'undecided' ? `was inconclusive: ${open.note}` : 'was not reached'}`;
 }

@@ -84,8 +84,8 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     }
     throw new ClusterError(
       'BAD_RECORD',
-      `${text} does not fit the schema ${schema.subject}: ${problem?.message}`,
-      'change the template (--record or --key), or the form of the ids (--ids uuid or --ids integer)',
+      `${text} does not match the schema ${schema.subject}: ${problem?.message}`,
+      'change the template (--record or --key), or the format of the ids (--ids uuid or --ids integer)',
     );
   };
 }

@@ -39,7 +39,7 @@ export function explainNotReady(
   }
   if (results.foreign > 0) {
     return new ProgramNotReadyError(
-      `${to || 'the check'} has ${results.foreign} results, but none contains the id of an input record`,
+      `${to || 'the check command'} has ${results.foreign} results, but none contains the id of an input record`,
       'results are matched by their key; specify where the id is with --match, like --match value.orderId',
     );
   }
@@ -47,7 +47,10 @@ export function explainNotReady(
     (topic) => !requests.some(({ api, subject }) => api.endsWith('Fetch') && subject.includes(topic)),
   );
   if (unread !== undefined) {
-    return new ProgramNotReadyError(`the program connected but read nothing from ${unread}${output}`, 'is --in right?');
+    return new ProgramNotReadyError(
+      `the program connected but read nothing from ${unread}${output}`,
+      'check the value of --in',
+    );
   }
   const written = [...results.copies.values()].flat();
   if (written.some(({ topic }) => topic === null || plan.outputs.includes(topic))) {
@@ -56,7 +59,7 @@ export function explainNotReady(
       'it may be stuck, or read only some partitions; if it reads one, use --partitions 1',
     );
   }
-  const where = to === '' ? 'the check found no result' : `nothing was written to ${to}`;
+  const where = to === '' ? 'the check command found no result' : `nothing was written to ${to}`;
   const action = from === '' ? 'accepts records' : `reads ${from}`;
-  return new ProgramNotReadyError(`the program ${action}, but ${where}${output}`, 'is --out right?');
+  return new ProgramNotReadyError(`the program ${action}, but ${where}${output}`, 'check the value of --out');
 }

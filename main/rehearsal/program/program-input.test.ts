@@ -105,6 +105,6 @@ test('a template overrides fields of Protobuf and JSON Schema values', () => {
   expect(roundTrip('JSON', json, settings, 'a')).toEqual({ ref: 'a', city: expect.any(String) });
 });
 
-test('reports an id that does not fit the schema', () => {
-  expect(() => roundTrip('AVRO', avro('int'), {}, 'record-1')).toThrow('does not fit the schema orders-value: id');
+test('reports an id that does not match the schema', () => {
+  expect(() => roundTrip('AVRO', avro('int'), {}, 'record-1')).toThrow('does not match the schema orders-value: id');
 });

@@ -84,8 +84,8 @@ export class ProgramIo {
   /** Describes the failure of the latest `send` or `check` command, or null if both succeeded. */
   get commandFailure(): string | null {
     const [send, check] = [this.feed.sendFailure, this.results.checkFailure];
-    if (send !== null) return `the send command keeps ending with ${send}`;
-    return check === null ? null : `the check keeps ending with ${check}`;
+    if (send !== null) return `the send command keeps failing with ${send}`;
+    return check === null ? null : `the check command keeps failing with ${check}`;
   }
 
   /** Resolves when no process of the program or of its commands is left. */
@@ -99,6 +99,6 @@ export class ProgramIo {
     const { clock } = this.#options.world.runtime;
     while (!(await Promise.race([resetting, pause(clock, resetPollMs)]))) onPoll();
     const { failure } = await resetting;
-    if (failure !== null) throw new ClusterError('RESET_FAILED', `the reset command ended with ${failure}`);
+    if (failure !== null) throw new ClusterError('RESET_FAILED', `the reset command failed with ${failure}`);
   }
 }

@@ -127,7 +127,7 @@ export function findPlanProblems(
     add('NO_INPUT', 'from', `a program needs ${nameOf('from')} or ${nameOf('send')}`);
   }
   if (inputs.length > 0 && send !== null) {
-    add('TWO_INPUTS', 'send', `${nameOf('from')} and ${nameOf('send')} exclude each other`);
+    add('TWO_INPUTS', 'send', `${nameOf('from')} and ${nameOf('send')} cannot be used together`);
   }
   if (outputs.length === 0 && check === null) {
     add('NO_RESULTS', 'to', `a program needs ${nameOf('to')} or ${nameOf('check')}`);

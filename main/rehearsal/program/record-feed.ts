@@ -224,7 +224,7 @@ export class RecordFeed {
     const sending = commands.run(command, sendTimeoutMs, values).then(({ failure, isMissing }) => {
       this.#sends.delete(sending);
       this.sendFailure = failure;
-      if (isMissing) this.#failure = new Error(`the send command ended with ${failure}`);
+      if (isMissing) this.#failure = new Error(`the send command failed with ${failure}`);
       if (failure !== null) return;
       record.offset = this.records.size;
       this.records.set(record.id, record);

@@ -36,7 +36,7 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
       const used = [...earlier].find((id) => /record-\d{5}(?!\d)/.test(id));
       if (used !== undefined) {
         throw new Error(
-          `the check lists ${used} from an earlier run, and sequential ids are the same in every run; ` +
+          `the check command lists ${used} from an earlier run, and sequential ids are the same in every run; ` +
             'clear its data with --reset, or use --ids text',
         );
       }
@@ -63,7 +63,7 @@ function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): Re
     const repeat = repeatedNumber === null ? 0 : (repeats.get(number) ?? 0) + 1;
     if (repeat > 0) repeats.set(number, repeat);
     const block = free[repeat];
-    if (block === undefined) throw new Error('the check lists too many ids of earlier runs; clear its data');
+    if (block === undefined) throw new Error('the check command lists too many ids from earlier runs; clear its data');
     return `${prefix}${block * blockSize + number}`;
   };
 }

@@ -252,7 +252,7 @@ export class ProgramResults {
     const { lines, failure, isMissing } = await commands.run(plan.check, checkMsMax);
     this.checkFailure = failure;
     if (failure === null) return lines.flatMap((line) => line.split(/[\s,]+/).filter((word) => word !== ''));
-    if (isMissing || this.#hasCheckResults) throw new Error(`the check ended with ${failure}`);
+    if (isMissing || this.#hasCheckResults) throw new Error(`the check command failed with ${failure}`);
     return [];
   }
 

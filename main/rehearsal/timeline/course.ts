@@ -97,7 +97,7 @@ export const lessons: readonly Lesson[] = [
     id: 'replication',
     title: 'Replication and the ISR',
     introduction:
-      'A partition has replicas on several brokers. The leader takes the writes, and the followers fetch from it. The replicas that keep up form the ISR. The high watermark marks how far all of them have the log, and consumers read only that far.',
+      'A partition has replicas on several brokers. The leader accepts writes, and the followers fetch from it. The replicas that keep up form the ISR. The high watermark is the offset up to which all of them have replicated the log, and consumers read only that far.',
     steps: [drill('leader-crash'), drill('slow-follower'), drill('frozen-leader')],
     furtherDrills: ['rolling-restart', 'clean-election-waits', 'unclean-election-loses', 'schemas-leader-crash'],
   },
@@ -147,7 +147,7 @@ export const lessons: readonly Lesson[] = [
     id: 'delivery',
     title: 'Delivery semantics',
     introduction:
-      'A client that gets no response can’t know whether its request was carried out, and a program can crash between any two of its steps. At most once, at least once and exactly once name what a failure may then do to a record.',
+      'A client that gets no response can’t know whether its request was processed, and a program can crash between any two of its steps. At most once, at least once and exactly once describe what a failure may then do to a record.',
     steps: [
       drill('lost-answers'),
       drill('delivery-semantics'),
@@ -164,7 +164,7 @@ export const lessons: readonly Lesson[] = [
     id: 'presets',
     title: 'Producer presets',
     introduction:
-      'A producer trades latency, throughput and durability against each other with a few settings: acks, linger.ms, batch.size, compression.type and enable.idempotence. A preset is one consistent choice of them.',
+      'A producer trades latency, throughput and durability against each other with a few settings: acks, linger.ms, batch.size, compression.type and enable.idempotence. A preset is a consistent combination of these settings.',
     steps: [
       exercise(
         'measure-presets',

@@ -35,13 +35,13 @@ const voted: PhaseDescription = {
 const fenced: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
-  meaning: 'until the broker’s session ended',
+  meaning: 'until the broker’s session expired',
   setting: 'broker.session.timeout.ms',
 };
 const metadataPropagation: PhaseDescription = {
   tone: 'lost',
   name: 'metadata',
-  meaning: 'until the new leader acted on the decision',
+  meaning: 'until the new leader applied the controller’s decision',
   setting: null,
 };
 const found: PhaseDescription = {
@@ -53,7 +53,7 @@ const found: PhaseDescription = {
 const refused: PhaseDescription = {
   tone: 'lost',
   name: 'refused',
-  meaning: 'the new leader refused writes: too few replicas were in sync',
+  meaning: 'the new leader rejected writes: too few replicas were in sync',
   setting: 'min.insync.replicas',
 };
 

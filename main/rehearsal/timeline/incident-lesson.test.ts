@@ -19,16 +19,16 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
 
 test('incidentLessonText names the response phase that took longest and the first visible symptom', () => {
   expect(incidentLessonText(report(30_000, 40_000, 41_000))).toBe(
-    'Most of the time, 20.0 s, went into noticing it. Visible sign: records fail.',
+    'Most of the time (20.0 s) was spent noticing it. Visible sign: records fail.',
   );
-  expect(incidentLessonText(report(12_000, 40_000, 41_000))).toContain('28.0 s, went into finding the cause');
-  expect(incidentLessonText(report(12_000, 13_000, 41_000))).toContain('28.0 s, went into fixing it');
+  expect(incidentLessonText(report(12_000, 40_000, 41_000))).toContain('28.0 s) was spent finding the cause');
+  expect(incidentLessonText(report(12_000, 13_000, 41_000))).toContain('28.0 s) was spent fixing it');
   expect(incidentLessonText(report(12_000, null, null))).toContain('did not find the cause. Visible sign');
   expect(incidentLessonText(report(30_000, 40_000, null))).toBe(
     'You found the cause, but the clients did not recover.',
   );
   expect(incidentLessonText({ ...report(30_000, 40_000, null), feltAtMs: null })).toContain(
-    '20.0 s, went into noticing it',
+    '20.0 s) was spent noticing it',
   );
   expect(incidentLessonText(report(null, null, null))).toContain('did not report a problem');
   expect(incidentLessonText({ ...report(1, 1, 1), onCall: null })).toBeNull();

@@ -18,9 +18,9 @@ export function incidentLessonText(report: IncidentReport): string | null {
   if (!areClientsHealthy(report)) return 'You found the cause, but the clients did not recover.';
   const parts = [
     { ms: noticedAtMs - brokeAtMs, text: `noticing it.${seen}` },
-    { ms: diagnosedAtMs - noticedAtMs, text: 'finding the cause. The signs named here lead to it.' },
+    { ms: diagnosedAtMs - noticedAtMs, text: 'finding the cause. The signs listed here point to it.' },
     { ms: (wellAtMs ?? 0) - diagnosedAtMs, text: 'fixing it once the cause was known.' },
   ];
   const longest = parts.reduce((most, part) => (part.ms > most.ms ? part : most));
-  return `Most of the time, ${formatDuration(longest.ms)}, went into ${longest.text}`;
+  return `Most of the time (${formatDuration(longest.ms)}) was spent ${longest.text}`;
 }

@@ -60,7 +60,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'quorum.leaderElected': { family: 'quorum', label: 'Quorum leader', tone: 'good', weight: 2 },
   'quorum.following': { family: 'quorum', label: 'Following', tone: 'plain', weight: 0 },
   'quorum.resigned': { family: 'quorum', label: 'Resigned', tone: 'warn', weight: 1 },
-  'quorum.timeoutsFitted': { family: 'quorum', label: 'Timeouts adapted', tone: 'plain', weight: 1 },
+  'quorum.timeoutsFitted': { family: 'quorum', label: 'Timeouts adjusted', tone: 'plain', weight: 1 },
   'quorum.votersChanged': { family: 'quorum', label: 'Voters changed', tone: 'plain', weight: 1 },
   'controller.active': { family: 'quorum', label: 'Controller active', tone: 'good', weight: 2 },
   'controller.inactive': { family: 'quorum', label: 'Controller inactive', tone: 'warn', weight: 1 },
@@ -80,7 +80,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'log.recovered': { family: 'data', label: 'Log recovered', tone: 'plain', weight: 1 },
   'library.missing': { family: 'broker', label: 'Slower than usual', tone: 'warn', weight: 1 },
   'log.directoryFailed': { family: 'data', label: 'Log directory failed', tone: 'bad', weight: 2 },
-  'node.refused': { family: 'broker', label: 'Node refused', tone: 'bad', weight: 2 },
+  'node.refused': { family: 'broker', label: 'Node rejected', tone: 'bad', weight: 2 },
   'group.rebalancing': { family: 'group', label: 'Rebalancing', tone: 'warn', weight: 1 },
   'group.stable': { family: 'group', label: 'Group stable', tone: 'good', weight: 1 },
   'group.empty': { family: 'group', label: 'Group empty', tone: 'plain', weight: 1 },
@@ -158,19 +158,19 @@ function nodeOf(event: JournalEvent): string {
 function sentence(entry: JournalEntry, self: string): string {
   switch (entry.kind) {
     case 'quorum.prospective':
-      return `${self} lost contact with the quorum leader in epoch ${entry.epoch} and asks for pre-votes: ${entry.reason}.`;
+      return `${self} lost contact with the quorum leader in epoch ${entry.epoch} and requested pre-votes: ${entry.reason}.`;
     case 'quorum.candidate':
-      return `${self} starts an election in epoch ${entry.epoch}.`;
+      return `${self} started an election in epoch ${entry.epoch}.`;
     case 'quorum.voteAsked':
-      return `Node ${entry.from} asks node ${entry.to} for its ${entry.preVote ? 'pre-vote' : 'vote'} in epoch ${entry.epoch}.`;
+      return `Node ${entry.from} requested a ${entry.preVote ? 'pre-vote' : 'vote'} from node ${entry.to} in epoch ${entry.epoch}.`;
     case 'quorum.voteAnswered':
       return entry.granted
-        ? `Node ${entry.voter} grants node ${entry.candidate} its ${entry.preVote ? 'pre-vote' : 'vote'} in epoch ${entry.epoch}.`
-        : `Node ${entry.voter} refuses node ${entry.candidate} in epoch ${entry.epoch}: ${entry.reason}.`;
+        ? `Node ${entry.voter} granted node ${entry.candidate} its ${entry.preVote ? 'pre-vote' : 'vote'} in epoch ${entry.epoch}.`
+        : `Node ${entry.voter} rejected the request of node ${entry.candidate} in epoch ${entry.epoch}: ${entry.reason}.`;
     case 'quorum.leaderElected':
       return `Node ${entry.leader} won the quorum election of epoch ${entry.epoch}.`;
     case 'quorum.following':
-      return `${self} follows node ${entry.leader} in epoch ${entry.epoch}.`;
+      return `${self} is following node ${entry.leader} in epoch ${entry.epoch}.`;
     case 'quorum.resigned':
       return `${self} resigned as quorum leader in epoch ${entry.epoch}: ${entry.reason}.`;
     case 'quorum.timeoutsFitted':
@@ -188,7 +188,7 @@ function sentence(entry: JournalEntry, self: string): string {
     case 'broker.unfenced':
       return `Broker ${entry.brokerId} is unfenced and may lead again.`;
     case 'broker.controlledShutdown':
-      return `Broker ${entry.brokerId} asked for a controlled shutdown; its leaders move away first.`;
+      return `Broker ${entry.brokerId} requested a controlled shutdown; leadership moves to other brokers first.`;
     default:
       return otherSentence(entry);
   }
@@ -211,13 +211,13 @@ function otherSentence(entry: JournalEntry): string {
     case 'partition.isrExpanded':
       return `${brokerListText(entry.changed)} caught up and rejoined the ISR of ${entry.topic}-${entry.partition}: ${isrText(entry.inSyncReplicas)}.`;
     case 'replica.leading':
-      return `Leads ${entry.topic}-${entry.partition} from offset ${entry.logEndOffset} in epoch ${entry.leaderEpoch}.`;
+      return `Leading ${entry.topic}-${entry.partition} from offset ${entry.logEndOffset} in epoch ${entry.leaderEpoch}.`;
     case 'replica.following':
-      return `Follows broker ${entry.leader} for ${entry.topic}-${entry.partition} in epoch ${entry.leaderEpoch}.`;
+      return `Following broker ${entry.leader} for ${entry.topic}-${entry.partition} in epoch ${entry.leaderEpoch}.`;
     case 'replica.truncated':
       return `${entry.topic}-${entry.partition} was truncated from ${entry.from} to ${entry.to}: the log had diverged before epoch ${entry.leaderEpoch}.`;
     case 'log.recovered':
-      return `${entry.topic}-${entry.partition} was recovered${entry.truncatedBytes > 0 ? `, ${formatBytes(entry.truncatedBytes)} cut` : ''}: ${entry.detail}.`;
+      return `${entry.topic}-${entry.partition} was recovered${entry.truncatedBytes > 0 ? `, ${formatBytes(entry.truncatedBytes)} truncated` : ''}: ${entry.detail}.`;
     case 'library.missing':
       return `Slower than usual: the native code of ${entry.library} can't be loaded on this machine.`;
     case 'log.directoryFailed':
@@ -227,7 +227,7 @@ function otherSentence(entry: JournalEntry): string {
         ? `Rejected a node on listener ${entry.listener}: ${entry.reason}.`
         : `Can't reach node ${entry.peer} over ${entry.listener}: ${entry.reason}.`;
     case 'group.rebalancing':
-      return `Group ${entry.groupId} rebalances into generation ${entry.generation}: ${entry.reason}.`;
+      return `Group ${entry.groupId} is rebalancing (generation ${entry.generation}): ${entry.reason}.`;
     case 'group.stable':
       return `Group ${entry.groupId} is stable: generation ${entry.generation}, ${plural(entry.members, 'member')}, ${entry.protocol}.`;
     case 'group.empty':
@@ -235,7 +235,7 @@ function otherSentence(entry: JournalEntry): string {
     case 'group.memberJoined':
       return entry.replaces === null
         ? `${entry.clientId} joined group ${entry.groupId} as ${entry.memberId}.`
-        : `${entry.clientId} is back in group ${entry.groupId} as ${entry.memberId} and replaces ${entry.replaces}.`;
+        : `${entry.clientId} rejoined group ${entry.groupId} as ${entry.memberId}, replacing ${entry.replaces}.`;
     case 'group.memberHolds':
       return holdsSentence(entry);
     case 'group.memberRemoved':
@@ -266,7 +266,7 @@ function processSentence(entry: JournalEntry): string {
     case 'process.resumed':
       return `Broker ${entry.brokerId} was resumed; it may have missed an election.`;
     case 'process.killed':
-      return `Broker ${entry.brokerId} was killed (SIGKILL). The cluster finds out when its session ends.`;
+      return `Broker ${entry.brokerId} was killed (SIGKILL). The controller detects this when its session expires.`;
     case 'process.powerLost':
       return `Broker ${entry.brokerId} lost power${lostText(entry)}.`;
     case 'fault.added':
@@ -318,7 +318,7 @@ function votersText({ voters, added, removed }: Extract<JournalEntry, { kind: 'q
 
 function lostText(entry: Extract<JournalEntry, { kind: 'process.powerLost' }>): string {
   if (entry.lostBytes === null || entry.lostFiles === null) return '';
-  return `, and with it ${formatBytes(entry.lostBytes)} in ${plural(entry.lostFiles, 'file')} that were not synced`;
+  return `, losing ${formatBytes(entry.lostBytes)} of unsynced data in ${plural(entry.lostFiles, 'file')}`;
 }
 
 function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderElected' }>): string {
@@ -344,11 +344,11 @@ function holdsSentence({
   switch (told) {
     case 'rejoined':
       return partitions.length === 0
-        ? `${clientId} gave up all its partitions of group ${groupId} and joined again.`
-        : `${clientId} joined group ${groupId} again and kept ${held}.`;
+        ? `${clientId} gave up all its partitions and rejoined group ${groupId}.`
+        : `${clientId} rejoined group ${groupId} and kept ${held}.`;
     case 'assigned':
       return `${clientId} was assigned ${held} in group ${groupId}.`;
     case 'reconciled':
-      return `${clientId} holds ${held} in group ${groupId}.`;
+      return `${clientId} owns ${held} in group ${groupId}.`;
   }
 }

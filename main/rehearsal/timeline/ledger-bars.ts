@@ -4,7 +4,7 @@ import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { formatCount } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 
-export const ledgerChartTitle = 'What became of each client’s records';
+export const ledgerChartTitle = 'Record outcomes by client';
 
 export type RecordOutcomeBar = {
   readonly label: string;

@@ -6,20 +6,20 @@ import { formatCount, formatPeriod, formatList, plural } from './format.ts';
 const labels: Readonly<Record<string, string>> = {
   sent: 'Sent',
   acknowledged: 'Acknowledged',
-  failed: 'Failed for the client',
-  failedButWritten: 'Failed for the client but written',
+  failed: 'Reported as failed',
+  failedButWritten: 'Reported as failed but written',
   lost: 'Acknowledged and lost',
   duplicated: 'Duplicated',
   reordered: 'Reordered',
   writesUnavailableMs: 'Longest time with a partition’s writes blocked or slow',
   readsUnavailableMs: 'Longest time with a backlog and nothing read',
   latencyP99Ms: 'Latency, p99',
-  refusedAttempts: 'Refused attempts',
+  refusedAttempts: 'Rejected attempts',
   consumed: 'Read',
   deliveredAgain: 'Read again',
   overtaken: 'Read after a newer record of their key',
   skipped: 'Never processed by the group',
-  crashes: 'Crashes because of a record',
+  crashes: 'Crashes caused by a record',
   maxLag: 'Highest lag',
   drainMs: 'Lag drained in',
   rebalances: 'Rebalances',
@@ -39,7 +39,7 @@ const labels: Readonly<Record<string, string>> = {
   earlyCommits: 'Records committed before their results',
   registered: 'Schemas registered',
   schemasLost: 'Schemas registered and lost',
-  registryUnavailableMs: 'Longest registration of a schema',
+  registryUnavailableMs: 'Slowest schema registration',
   elections: 'Partition elections',
   uncleanElections: 'Unclean elections',
   controllerElections: 'Controller elections',
@@ -48,8 +48,8 @@ const labels: Readonly<Record<string, string>> = {
   voteMs: 'Detection to new controller',
   metadataMs: 'Controller’s decision to new leader active',
   discoveryMs: 'New leader to client connected',
-  isrShrinks: 'Times a replica left the ISR',
-  isrRecoveryMs: 'ISR complete again after',
+  isrShrinks: 'ISR shrinks',
+  isrRecoveryMs: 'ISR recovery time',
   truncatedRecords: 'Records truncated by replicas',
   offlineMs: 'Longest time without a leader',
   hottestPartitionShare: 'Share of the hottest partition',
@@ -118,8 +118,8 @@ export function extractCopierMetrics(measures: Readonly<Record<string, number | 
 }
 
 const timeoutEffects: Readonly<Record<string, string>> = {
-  'broker.session.timeout.ms': 'a silent broker is fenced',
-  'controller.quorum.fetch.timeout.ms': 'the voters notice a dead controller',
+  'broker.session.timeout.ms': 'an unresponsive broker is fenced',
+  'controller.quorum.fetch.timeout.ms': 'the voters detect a dead controller',
   'replica.lag.time.max.ms': 'a slow replica leaves the ISR',
   'request.timeout.ms': 'a client gives up on a frozen broker',
   'session.timeout.ms': 'a dead consumer is removed from its group',
@@ -136,7 +136,7 @@ export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []
     settings.set(effect, [...(settings.get(effect) ?? []), setting]);
   }
   const effects = Array.from(settings, ([effect, names]) => `${effect} (${names.join(', ')})`);
-  return `The timeouts of this run are short. With Kafka’s defaults ${formatList(effects)}.`;
+  return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
 }
 
 /** Returns a measure's label. For example, `lost.checkout` becomes `Acknowledged and lost, checkout`. */

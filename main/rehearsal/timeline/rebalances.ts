@@ -219,7 +219,7 @@ class GroupHistoryBuilder {
     for (const partition of held) this.#owners.set(partition, memberId);
     const before = this.#lanes.get(replaces);
     const last = before?.holdings.at(-1);
-    if (before !== undefined) before.removed = { atMs: wallMs, reason: 'continues under a new member id' };
+    if (before !== undefined) before.removed = { atMs: wallMs, reason: 'rejoined with a new member id' };
     if (last === undefined || last.toMs !== null) return;
     last.toMs = wallMs;
     lane.holdings.push({ ...last, fromMs: wallMs, toMs: null });

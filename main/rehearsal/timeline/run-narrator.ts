@@ -77,7 +77,7 @@ export class RunNarrator {
         );
       case 'partition.isrExpanded':
         return told(
-          `Broker ${entry.changed.join(', ')} caught up and is back in the ISR of ${entry.topic}-${entry.partition}`,
+          `Broker ${entry.changed.join(', ')} caught up and rejoined the ISR of ${entry.topic}-${entry.partition}`,
           2,
         );
       case 'replica.truncated':
@@ -96,7 +96,7 @@ export class RunNarrator {
       case 'quorum.prospective':
         return this.#narrateWithCause(
           event,
-          `A voter lost contact with the active controller and asks for pre-votes: ${entry.reason}`,
+          `A voter lost contact with the active controller and requested pre-votes: ${entry.reason}`,
           2,
         );
       case 'quorum.leaderElected':
@@ -116,13 +116,13 @@ export class RunNarrator {
       this.#transactional.add(entry.transactionalId);
     switch (entry.kind) {
       case 'group.rebalancing':
-        return told(`Group ${entry.groupId} rebalances: ${simplifyRebalanceReason(entry.reason)}`, 2);
+        return told(`Group ${entry.groupId} is rebalancing: ${simplifyRebalanceReason(entry.reason)}`, 2);
       case 'group.stable':
         return told(`Group ${entry.groupId} is stable again with ${plural(entry.members, 'member')}`, 2);
       case 'group.empty':
         return told(`Group ${entry.groupId} has no members left`, 1);
       case 'group.memberJoined':
-        return told(`${entry.clientId} joins group ${entry.groupId}`, 1);
+        return told(`${entry.clientId} joined group ${entry.groupId}`, 1);
       case 'group.memberRemoved':
         return told(
           `Group ${entry.groupId} lost ${withoutIds(entry.memberId)}: ${simplifyRebalanceReason(entry.reason)}`,
@@ -164,21 +164,21 @@ export class RunNarrator {
 function reasonText(reason: Reason): string {
   return reason.kind === 'broker.fenced'
     ? `broker ${reason.brokerId} was fenced (${reason.reason})`
-    : `broker ${reason.brokerId} shuts down`;
+    : `broker ${reason.brokerId} is shutting down`;
 }
 
 function aboutBroker(entry: JournalEntry): NarratedSentence | null {
   switch (entry.kind) {
     case 'process.killed':
-      return told(`Broker ${entry.brokerId} was killed; the controller notices when its session ends`, 3);
+      return told(`Broker ${entry.brokerId} was killed; the controller detects this when its session expires`, 3);
     case 'process.paused':
-      return told(`Broker ${entry.brokerId} is frozen: alive but silent`, 3);
+      return told(`Broker ${entry.brokerId} is frozen: alive but not responding`, 3);
     case 'process.resumed':
-      return told(`Broker ${entry.brokerId} runs again and catches up`, 3);
+      return told(`Broker ${entry.brokerId} was resumed and is catching up`, 3);
     case 'process.stopping':
-      return told(`Broker ${entry.brokerId} shuts down: its leaders move first`, 3);
+      return told(`Broker ${entry.brokerId} is shutting down: leadership moves to other brokers first`, 3);
     case 'process.powerLost':
-      return told(`Broker ${entry.brokerId} lost power and everything it had not synced`, 3);
+      return told(`Broker ${entry.brokerId} lost power, and its unsynced data is lost`, 3);
     case 'process.started':
       return told(`Broker ${entry.brokerId} was started`, 3);
     case 'broker.unfenced':

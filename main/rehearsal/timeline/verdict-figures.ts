@@ -109,7 +109,7 @@ export function buildIncidentFigures(report: IncidentReport): readonly VerdictFi
       ? []
       : [
           { label: 'Noticed', value: after(onCall.noticedAtMs) },
-          { label: 'Right diagnosis', value: after(onCall.diagnosedAtMs) },
+          { label: 'Correct diagnosis', value: after(onCall.diagnosedAtMs) },
         ]),
     {
       label: 'Fixed',

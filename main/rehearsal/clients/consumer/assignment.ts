@@ -169,7 +169,7 @@ export class AssignmentState {
     const { topic, plan, addMark } = this.#options;
     const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);
     if (!this.#positions.has(partition)) return;
-    addMark('note', `offset out of range on ${topic}-${partition}: continues at ${offset}`);
+    addMark('note', `offset out of range on ${topic}-${partition}: reset to ${offset}`);
     this.#positions.set(partition, offset);
   }
 

@@ -99,7 +99,7 @@ export class ClassicMembership implements GroupMembership {
       await assignment.revokeExcept(assigned);
       // Rejoin to trigger a second rebalance, which assigns the revoked partitions to their new owners.
       session.mustRejoin = true;
-      addMark('rebalance', `revokes ${formatAssignedPartitions(revoked)} and rejoins`);
+      addMark('rebalance', `revoked ${formatAssignedPartitions(revoked)}, rejoining`);
       return;
     }
     await assignment.assign(assigned);

@@ -36,7 +36,7 @@ export class GroupSession {
         return;
       case ErrorCode.REBALANCE_IN_PROGRESS:
         this.mustRejoin = true;
-        this.#addMark('rebalance', 'the group rebalances');
+        this.#addMark('rebalance', 'the group is rebalancing');
         throw new RejoinRequired();
       case ErrorCode.UNKNOWN_MEMBER_ID:
       case ErrorCode.ILLEGAL_GENERATION:

@@ -31,5 +31,5 @@ export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'rando
  */
 export async function refreshTopicMetadata({ client, topic }: GroupMembershipOptions): Promise<void> {
   await client.refresh([topic]);
-  if (client.topic(topic) === null) throw new Error(`the broker does not know the topic ${topic}`);
+  if (client.topic(topic) === null) throw new Error(`the broker has no metadata for topic ${topic}`);
 }

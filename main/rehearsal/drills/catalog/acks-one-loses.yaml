@@ -6,7 +6,7 @@ situation: Two producers keep writing while both followers are frozen. Then the 
 story: >
   Both followers freeze for a moment. The leader keeps acknowledging acks=1 records that only it has. acks=all waits.
   Then the leader dies, the followers resume and one of them takes over. Records that only the dead leader had are lost,
-  although the producer was told that they were written. When the old leader returns, it truncates them.
+  although they were acknowledged to the producer. When the old leader returns, it truncates them.
 level: basic
 tags: [durability, acks, loss]
 topics:

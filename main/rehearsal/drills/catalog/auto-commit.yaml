@@ -2,7 +2,7 @@
 name: auto-commit
 title: Auto-commit and work in another thread
 teaches: Auto-commit commits the records that poll returned, processed or not. If another thread processes them, a crash loses the ones it had not started.
-situation: Two consumers use auto-commit. billing works between polls, and mailer in another thread. Both crash.
+situation: Two consumers use auto-commit. billing processes records between polls, and mailer in another thread. Both crash.
 story: >
   Two programs do the same slow work. billing does it between two polls, so auto-commit never covers an unprocessed
   record. mailer hands the records to another thread and keeps polling. Its offsets are committed while the records

@@ -4,8 +4,9 @@ title: A consumer crashes, cooperative
 teaches: With a cooperative assignor, only the partitions of the crashed member pause.
 situation: One of three members crashes in a group with the cooperative-sticky assignor.
 story: >
-  The same crash with the cooperative-sticky assignor. The other members keep their partitions during the rebalance and
-  continue reading. Only the partitions of the crashed member are unassigned until its session ends.
+  One of three members crashes in a group with the cooperative-sticky assignor. The other members keep their partitions
+  during the rebalance and continue reading. Only the partitions of the crashed member are unassigned until its session
+  expires.
 level: basic
 tags: [consumer, rebalance]
 topics:

@@ -4,9 +4,9 @@ title: A consumer crashes, eager
 teaches: With an eager assignor, every member gives up all partitions before new ones are assigned, so the whole group stops reading.
 situation: One of three members crashes in a group with the range assignor.
 story: >
-  One of three members crashes without leaving the group. The coordinator notices when its session ends and starts a
-  rebalance. With the range assignor (eager), all members give up all partitions first. Records that were read but not
-  committed are read again by the new owner.
+  One of three members crashes without leaving the group. The coordinator detects this when its session expires and
+  starts a rebalance. With the range assignor (eager), all members give up all partitions first. Records that were read
+  but not committed are read again by the new owner.
 level: basic
 tags: [consumer, rebalance]
 topics:

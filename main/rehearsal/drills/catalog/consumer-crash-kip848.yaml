@@ -4,9 +4,10 @@ title: A consumer crashes, KIP-848
 teaches: With KIP-848 the coordinator assigns partitions. Only the partitions of the crashed member pause.
 situation: One of three members crashes in a group with the new consumer protocol.
 story: >
-  The same crash with the new group protocol. Members only send heartbeats. The coordinator computes the assignment and
-  tells each member its next step, so the other members never stop reading. The session timeout is the broker's
-  group.consumer.session.timeout.ms: 45 s by default, 6 s on the cluster of this drill.
+  One of three members crashes in a group with the new consumer protocol. Members only send heartbeats. The coordinator
+  computes the assignment and returns each member's part in its heartbeat response, so the other members never stop
+  reading. The session timeout is the broker's group.consumer.session.timeout.ms: 45 s by default, 6 s on the cluster of
+  this drill.
 level: advanced
 tags: [consumer, rebalance, kip-848]
 cluster:

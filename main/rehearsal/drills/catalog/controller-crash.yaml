@@ -5,8 +5,8 @@ teaches: Reads and writes continue without a controller. Only metadata changes w
 situation: The active controller is killed under load. It holds no replica of the topic.
 story: >
   The active controller is killed. It holds no replica of payments, so writes and replication continue. The other two
-  voters stop receiving its responses, ask each other for pre-votes and elect a new controller, which then fences the
-  dead broker.
+  voters stop receiving its responses, request pre-votes from each other and elect a new controller, which then fences
+  the dead broker.
 level: basic
 tags: [quorum, controller]
 topics:
@@ -17,7 +17,7 @@ predict:
   - ask: Do writes stop while there is no active controller?
     measure: writesUnavailableMs
     answers: [{ say: 'No', upTo: 500 }, { say: For a moment, upTo: 3000 }, { say: 'Yes' }]
-  - ask: How long does it take until there is a new controller?
+  - ask: How long does it take to elect a new controller?
     measure: electionMs
     answers: [{ say: less than 1 s, upTo: 1000 }, { say: 1 to 3 s, upTo: 3000 }, { say: longer }]
 steps:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: delivery-semantics
 title: At most once, at least once, exactly once
-teaches: A program writes a record and commits an offset. Their order decides whether a crash loses or repeats records. Inside Kafka, one transaction for both prevents both.
+teaches: A program writes a record and commits an offset. Their order decides whether a crash loses or repeats records. Inside Kafka, doing both in one transaction prevents loss and duplicates.
 situation: Three programs copy payments. One commits first, one writes first, and one uses a transaction. Each crashes halfway.
 story: >
   Three programs copy the same payments. One commits its offset before writing, one after, and one does both in a
-  transaction. Each crashes between its two steps and is restarted. Then a leader is killed under all of them. At the
-  end a read_committed consumer counts every payment in each output. A transaction covers only Kafka's records and
-  offsets. If the program also charges a card, sends a mail or writes to a database, a restart does that again.
+  transaction. Each crashes between its two steps and is restarted. Then a leader is killed while all three are running.
+  At the end a read_committed consumer counts every payment in each output. A transaction covers only Kafka's records
+  and offsets. If the program also charges a card, sends an email or writes to a database, a restart does that again.
 level: advanced
 tags: [transactions, exactly-once, offsets, delivery]
 topics:

@@ -7,11 +7,10 @@ story: >
   Three brokers lead four partitions each, and three products have 60 % of the orders. Their keys hash to partitions 0,
   3 and 6, which have the same leader. Each broker can send 400 KB/s to its clients, so the cluster could send one and a
   half times the traffic. But the hot broker's link saturates while the other two idle, and lag grows although the
-  consumers are fast enough. More consumers would wait for the same link, as its acknowledgements do: they
-  keep arriving, but late. The producer switches to a composite key (the
-  product and a small number), the traffic spreads over all brokers, and the lag drains. The price is the order of each
-  product's records. Moving the leaders of the hot partitions apart would keep it, as long as no single key is too much
-  for a broker.
+  consumers are fast enough. More consumers would only wait for the same link. Acknowledgements also share it, so they
+  keep arriving, but late. The producer switches to a composite key (the product and a small number), the traffic
+  spreads over all brokers, and the lag drains. The cost is that each product's records lose their order. Moving the
+  leaders of the hot partitions apart would preserve the order, as long as no single key overloads a broker.
 level: basic
 chart: bandwidth
 tags: [partitioning, lag, keys, skew]

@@ -19,15 +19,15 @@ steps:
 incident:
   cause: { kind: broker-gone, at: victim }
   why: >
-    The process of a broker ended. Its partitions got new leaders when the broker's session ended: after 1 s here, after
-    9 s with Kafka's defaults. payments needs all three replicas in sync (min.insync.replicas=3), so the leaders
+    The process of a broker ended. Its partitions got new leaders when the broker's session expired: after 1 s here,
+    after 9 s with Kafka's defaults. payments needs all three replicas in sync (min.insync.replicas=3), so the leaders
     rejected every write with NOT_ENOUGH_REPLICAS.
   well:
     - answered: { by: checkout, within: 1s }
   signals:
     - when: { event: { kind: process.exited } }
       sees: one broker has crashed
-      screen: Brokers, and the head of the matrix on Cluster
+      screen: Brokers, and the header of the matrix on Cluster
       metric: kafka_controller_kafkacontroller_fencedbrokercount
       command: kafka-broker-api-versions.sh lists one broker fewer
     - when: { refused: { by: checkout, error: NOT_ENOUGH_REPLICAS } }

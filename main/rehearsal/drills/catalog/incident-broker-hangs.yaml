@@ -3,8 +3,8 @@ name: incident-broker-hangs
 title: A broker is running but does nothing
 teaches: A running process is not proof of a working broker. The controller fences a broker that sends no heartbeats.
 story: >
-  The leader of payments hangs. The controller fences it when its session ends and others take over, but payments needs
-  three in-sync replicas.
+  The leader of payments hangs. The controller fences it when its session expires and others take over, but payments
+  needs three in-sync replicas.
 level: basic
 tags: [incident, replication, fencing]
 topics:
@@ -20,8 +20,8 @@ incident:
   cause: { kind: broker-hangs, at: victim }
   why: >
     The process was running but did nothing: no responses, no heartbeats, no metrics. The controller fenced it when its
-    session ended, and others took over its partitions. With two in-sync replicas where three are required, writes
-    stayed rejected.
+    session expired, and others took over its partitions. With two in-sync replicas where three are required, writes
+    were still rejected.
   well:
     - answered: { by: checkout, within: 1s }
   signals:

@@ -3,7 +3,7 @@ name: incident-quota
 title: One client is slow
 teaches: A throttled client gets delays, not errors. If only one client is slow, the cluster is seldom the cause.
 story: >
-  Someone sets a quota for checkout. Its records are accepted later and later, while support, on the same topic, stays
+  A quota is set for checkout. Its records are acknowledged with growing delays, while support, on the same topic, stays
   fast.
 level: basic
 tags: [incident, quotas, latency]
@@ -22,7 +22,7 @@ steps:
 incident:
   cause: { kind: quota, at: checkout }
   why: >
-    The client id checkout had a quota of 8,000 bytes/s and sends about 40,000. The brokers responded at once and then
+    The client id checkout had a quota of 8,000 bytes/s and sent about 40,000. The brokers responded at once and then
     stopped reading its connections for a while. There was no error, and records waited longer and longer.
   well:
     - answered: { by: checkout, within: 1s }

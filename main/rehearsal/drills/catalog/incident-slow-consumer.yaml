@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: incident-slow-consumer
 title: A release made the consumers slow
-teaches: Lag grows when more records arrive or when processing slows down. The topic's rate tells which.
+teaches: Lag grows when more records arrive or when processing slows down. The topic's rate shows which.
 story: >
   A new release takes 25 ms per record instead of 2.
 level: basic

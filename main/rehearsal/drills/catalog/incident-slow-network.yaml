@@ -23,7 +23,7 @@ incident:
   signals:
     - when: { writesStall: { by: checkout, for: 250ms } }
       sees: Produce requests spend their time waiting for replicas, and one replica is always behind
-      screen: Requests, where the time went; Cluster, the log ends of each replica
+      screen: Requests, the time breakdown; Cluster, the log end offset of each replica
       metric: kafka_network_requestmetrics_totaltimems
       command: kafka-metadata-quorum.sh describe --replication (the lag of the voters)
   cure:

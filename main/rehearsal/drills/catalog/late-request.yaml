@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: late-request
 title: A request arrives after its timeout
-teaches: A request that arrives after its sender gave up is still carried out. Only an idempotent producer avoids the duplicate of its retry.
+teaches: A request that arrives after its sender gave up is still processed. Only an idempotent producer avoids a duplicate from the retry.
 situation: A Produce request is delayed until the producer has retried it, once without idempotence and once with it.
 story: >
-  One Produce request is delayed before it reaches the leader. The producer reaches its request timeout, closes the connection
-  and sends the records again over a new one. Then the first request is released. No client waits for its response any
-  more, but the leader still carries it out. The drill does this to a producer without idempotence and to one with it.
+  One Produce request is delayed before it reaches the leader. The producer reaches its request timeout, closes the
+  connection and sends the records again over a new one. Then the first request is released. No client waits for its
+  response any more, but the leader still processes it. The drill does this to a producer without idempotence and to one
+  with it.
 level: basic
 tags: [idempotence, duplicates, network]
 topics:

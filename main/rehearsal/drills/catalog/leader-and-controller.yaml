@@ -5,7 +5,7 @@ teaches: 'The partition waits twice: until there is a new controller, and until 
 situation: One broker leads the partition and is the active controller. It is killed.
 story: >
   The broker that leads payments-0 is also the active controller. When it dies, no new leader can be elected until the
-  quorum has elected a new controller. The new controller must first wait until the session of the dead broker ends.
+  quorum has elected a new controller. The new controller must first wait until the session of the dead broker expires.
 level: basic
 tags: [leader, quorum, availability]
 topics:

@@ -5,7 +5,7 @@ teaches: With acks=all, no acknowledged record is lost. Writes stop only until a
 situation: The leader of a partition with three replicas is killed while a producer writes with acks=all.
 story: >
   One broker leads payments-0 and two others follow it. The leader's process is killed with SIGKILL, so it can't shut
-  down cleanly. The active controller notices when the broker's session ends (after 1 s here, 9 s with Kafka's
+  down cleanly. The active controller detects this when the broker's session expires (after 1 s here, 9 s with Kafka's
   defaults). It makes an in-sync follower the leader and raises the leader epoch. The producer refreshes its metadata,
   finds the new leader and resends unacknowledged records.
 level: first

@@ -5,7 +5,7 @@ teaches: A retry after a lost response writes the record twice, unless the produ
 situation: The leader writes records, but its responses do not arrive. Two producers retry, and only one is idempotent.
 story: >
   The leader writes and replicates, but its responses do not reach the clients. They reach their request timeout and
-  send again. Without idempotence the leader can't tell a retry from a new record and appends it twice.
+  send again. Without idempotence the leader can't distinguish a retry from a new record and appends it twice.
 level: basic
 tags: [idempotence, duplicates, network]
 topics:

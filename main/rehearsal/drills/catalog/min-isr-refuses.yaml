@@ -2,7 +2,7 @@
 name: min-isr-refuses
 title: min.insync.replicas=3, and a follower dies
 teaches: If min.insync.replicas equals the replication factor, one dead follower stops all writes.
-situation: A topic has three replicas and requires three in sync. One follower is killed under an acks=all producer.
+situation: A topic has three replicas and requires three in sync. One follower is killed while a producer writes with acks=all.
 story: >
   payments needs three in-sync replicas and has three. A follower dies. Once it has left the ISR, the leader rejects
   acks=all writes with NOT_ENOUGH_REPLICAS, because it can't store them on enough replicas.

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: offset-reset
 title: Two new groups start reading
-teaches: A group without a committed offset starts where auto.offset.reset says. The default, latest, skips all earlier records.
+teaches: A group without a committed offset starts at the position set by auto.offset.reset. The default, latest, skips all earlier records.
 situation: Neither group has a committed offset. mailer has auto.offset.reset=latest, and audit has earliest.
 story: >
   Two new services read the same orders. Neither has a committed offset. mailer uses the default, latest: it starts with
-  the orders that arrive after its first poll, and sends no mails for earlier ones. audit uses earliest and starts with
+  the orders that arrive after its first poll, and sends no emails for earlier ones. audit uses earliest and starts with
   the first order. The same happens to a group that was inactive for longer than offsets.retention.minutes, and to
   partitions that are added to the topic.
 level: first

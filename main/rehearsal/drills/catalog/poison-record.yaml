@@ -20,7 +20,7 @@ groups:
 predict:
   - ask: There are three consumers. How often does one crash because of this record?
     measure: crashes
-    answers: [{ say: once, upTo: 1 }, { say: 'three times, then it is skipped', upTo: 3 }, { say: 'again and again' }]
+    answers: [{ say: once, upTo: 1 }, { say: 'three times, then it is skipped', upTo: 3 }, { say: 'repeatedly' }]
 steps:
   - wait: { groupStable: { of: billing, members: 3 } }
   - wait: { consumed: { by: billing, more: 200 } }

@@ -7,7 +7,7 @@ story: >
   A release takes 40 ms per record instead of 1. The backlog grows, each poll returns more records, and soon one poll
   takes longer than max.poll.interval.ms (three seconds here, five minutes by default). The client leaves the group, its
   partitions go to the other consumer, and none of the work is committed. The other consumer is just as slow. The group
-  rebalances again and again and makes no progress. Fixes: faster processing, a smaller max.poll.records or a longer
+  rebalances repeatedly and makes no progress. Fixes: faster processing, a smaller max.poll.records or a longer
   max.poll.interval.ms.
 level: advanced
 tags: [consumer, rebalance, lag]
@@ -21,11 +21,7 @@ predict:
   - ask: The consumers are slow, but they work. Does the group stay stable?
     measure: rebalances
     answers:
-      [
-        { say: 'Yes', upTo: 0 },
-        { say: 'No, it rebalances once', upTo: 1 },
-        { say: 'No, it rebalances again and again' },
-      ]
+      [{ say: 'Yes', upTo: 0 }, { say: 'No, it rebalances once', upTo: 1 }, { say: 'No, it rebalances repeatedly' }]
 steps:
   - wait: { groupStable: { of: billing, members: 2 } }
   - wait: { consumed: { by: billing, more: 300 } }

@@ -4,8 +4,8 @@ title: A rolling restart
 teaches: A controlled shutdown moves leadership first, so restarting every broker costs little time and no records.
 situation: Each broker in turn is shut down cleanly and started again, under load.
 story: >
-  One broker after another is shut down and started again. Before the next one, the drill waits until all replicas are
-  in sync. The controller moves the leaders of a broker before it stops, and clients follow.
+  The brokers are shut down and restarted one at a time. Before the next one, the drill waits until all replicas are in
+  sync. The controller moves leadership away from a broker before it stops, and clients follow.
 level: basic
 tags: [operations, availability]
 topics:

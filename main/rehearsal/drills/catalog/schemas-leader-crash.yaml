@@ -4,10 +4,11 @@ title: The leader of _schemas dies
 teaches: A schema registry keeps its schemas in a topic. Registrations wait for its new leader, and no acknowledged one is lost.
 situation: The broker that leads the schema registry’s topic is killed while a program registers schemas.
 story: >
-  A schema registry has no disk of its own: each schema is a record of the topic _schemas, written with acks=all. A program
-  registers new versions of its schema, while a producer writes with schemas that it already knows. The broker that leads
-  _schemas-0 is killed. Registrations wait until an in-sync follower leads, and then return their ids. At the end
-  the topic is read from its first record, as a restarted registry would read it, and compared with every response.
+  A schema registry has no separate storage: each schema is a record of the topic _schemas, written with acks=all. A
+  program registers new versions of its schema, while a producer writes with schemas that it already knows. The broker
+  that leads _schemas-0 is killed. Registrations wait until an in-sync follower becomes the leader, and then return
+  their ids. At the end the topic is read from its first record, as a restarted registry would read it, and compared
+  with every response.
 level: basic
 tags: [schemas, leader, availability]
 topics:

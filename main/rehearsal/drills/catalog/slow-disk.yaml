@@ -5,8 +5,8 @@ teaches: Producers do not wait for fsync, because replicas keep the records. The
 situation: Every fsync on the partition’s leader takes 300 ms longer.
 story: >
   Every fsync on the leader of payments takes 300 ms longer. Records are acknowledged from the page caches of the
-  replicas and are hardly affected. The metadata log must be synced before a change counts, so metadata changes become
-  slower.
+  replicas and are hardly affected. The metadata log must be synced before a change is committed, so metadata changes
+  become slower.
 chart: latency
 level: advanced
 tags: [disk, latency]

@@ -4,7 +4,7 @@ title: An unclean election
 teaches: An unclean election restores availability and loses acknowledged records.
 situation: The only live replica has missed records, and an operator forces it to become the leader.
 story: >
-  As in the drill "Only a stale replica is left", but someone forces an unclean election with
+  As in the drill "Only a stale replica is left", but an operator forces an unclean election with
   kafka-leader-election.sh. (unclean.leader.election.enable has the same effect at the controller's next check.) The
   follower that was behind becomes the leader at once. Records that it never had are lost, although they were
   acknowledged with acks=all.

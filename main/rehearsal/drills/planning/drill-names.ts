@@ -61,7 +61,7 @@ export class DrillNameValidator {
     }
     if (role.kind === 'named' && !this.#aliases.has(role.name)) {
       const known = [...this.#aliases];
-      const hint = known.length === 0 ? 'no step before it has `as`' : `known: ${known.join(', ')}`;
+      const hint = known.length === 0 ? 'no earlier step has `as`' : `known: ${known.join(', ')}`;
       this.#problem(path, `"${text}" is neither a role nor a name that an earlier step set with \`as\` (${hint})`);
       return null;
     }
@@ -95,7 +95,7 @@ export class DrillNameValidator {
     if (near !== null) return this.#problem(path, `there is no measure "${measure}"; did you mean "${near}"?`);
     this.#problem(
       path,
-      `there is no measure "${measure}"; there are ${measureNames.join(', ')}, or one of a client, like lost.${clients[0] ?? 'NAME'}`,
+      `there is no measure "${measure}"; use one of ${measureNames.join(', ')}, or a client’s measure, like lost.${clients[0] ?? 'NAME'}`,
     );
   }
 

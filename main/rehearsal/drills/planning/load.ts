@@ -51,7 +51,7 @@ export function planProducers({ file, names, problem }: PlanningContext): Produc
     const preset = findProducerPreset(producer.preset);
     if (preset === null) {
       const known = presets.map((each) => each.name).join(', ');
-      problem(['producers', name, 'preset'], `there is no preset "${producer.preset}"; there are ${known}`);
+      problem(['producers', name, 'preset'], `there is no preset "${producer.preset}"; valid presets: ${known}`);
     }
     const base = (preset ?? presets[0])?.settings;
     const settings = { ...base, ...(file.cluster.profile === 'kafka' ? {} : laptopTimeouts) } as Record<

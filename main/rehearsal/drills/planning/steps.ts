@@ -31,7 +31,7 @@ function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningC
     problem(
       path,
       given.length > 1
-        ? `a step does one thing, this one has ${given.join(' and ')}: write two steps`
+        ? `a step must have one action, but this one has ${given.join(' and ')}: write two steps`
         : `a step needs one of ${actionNames.join(', ')}`,
     );
     return null;

@@ -92,7 +92,7 @@ function keyEventsHtml(run: DrillRunRecord): string {
     .slice(0, keyEventsMax)
     .map(({ atMs, sentence }) => `<li><time>${(atMs / 1000).toFixed(2)} s</time><span>${text(sentence)}</span></li>`);
   const more = lines.length > keyEventsMax ? `<p class="soft">And ${lines.length - keyEventsMax} more, below.</p>` : '';
-  return `<h2>What happened</h2><ol class="course">${items.join('')}</ol>${more}`;
+  return `<h2>Main events</h2><ol class="course">${items.join('')}</ol>${more}`;
 }
 
 function verdictHtml(verdict: DrillVerdict): string {
@@ -137,7 +137,7 @@ function verdictHtml(verdict: DrillVerdict): string {
 ${questions.length === 0 ? '' : `<h2>Predictions</h2>${table(['question', { words: 'predicted' }, { words: 'happened' }, { words: 'because' }], questions)}`}
 ${producers.length === 0 ? '' : `<h2>Producers</h2>${table(['producer', 'preset', 'acks', 'sent', 'acknowledged', 'failed', 'lost', 'duplicated', 'reordered', 'longest wait, ms', 'p99, ms'], producers)}`}
 ${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read', 'again', 'highest lag', 'drained, ms', 'backlog unread, ms', 'rebalances', 'unassigned, ms'], groups)}`}
-${copiers.length === 0 ? '' : `<h2>Programs that copy</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced'], copiers)}`}
+${copiers.length === 0 ? '' : `<h2>Copy programs</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced'], copiers)}`}
 ${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
 ${replicasHtml(verdict)}
 ${verdict.violations.length === 0 ? '' : `<h2>Violated guarantees</h2><pre>${text(verdict.violations.join('\n'))}</pre>`}`;
@@ -159,5 +159,5 @@ function stepsTable(run: DrillRunRecord): string {
     const took = endMs === null ? '–' : `${Math.round(endMs - startMs)}`;
     return `<tr><td>${text(index + 1)}. ${text(what)}</td><td class="text soft">${text(detail)}</td><td>${(startMs / 1000).toFixed(2)}</td><td>${took}</td><td class="${outcome === 'failed' ? 'bad' : ''}">${text(outcome)}</td></tr>`;
   });
-  return `<div class="wide"><table><tr><th>step</th><th class="text">result</th><th>at, s</th><th>took, ms</th><th>outcome</th></tr>${rows.join('')}</table></div>`;
+  return `<div class="wide"><table><tr><th>step</th><th class="text">result</th><th>at, s</th><th>duration, ms</th><th>outcome</th></tr>${rows.join('')}</table></div>`;
 }

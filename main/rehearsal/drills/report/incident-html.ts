@@ -45,20 +45,21 @@ function actionsHtml(report: IncidentReport): string {
     text(what),
     text(result),
   ]);
-  const list = rows.length === 0 ? '<p class="soft">None.</p>' : tableHtml(['after', 'action', 'what', 'result'], rows);
+  const list =
+    rows.length === 0 ? '<p class="soft">None.</p>' : tableHtml(['after', 'action', 'details', 'result'], rows);
   return `<h2>Your diagnoses and repair requests</h2>${list}`;
 }
 
 function signsHtml(report: IncidentReport): string {
   const code = (value: string | null): string => (value === null ? '–' : `<code>${text(value)}</code>`);
   const rows = report.signals.map(({ atMs, sees, screen, command, metric }) => [
-    text(timeSinceFailureText(report, atMs) ?? 'not this time'),
+    text(timeSinceFailureText(report, atMs) ?? 'not observed'),
     `<b>${text(sees)}</b>`,
     text(screen),
     code(command),
     code(metric),
   ]);
-  return `<h2>Signs of the cause</h2>${tableHtml(['after', 'sign', 'on the screens', 'command line', 'metric'], rows)}`;
+  return `<h2>Signs of the cause</h2>${tableHtml(['after', 'sign', 'in the app', 'command line', 'metric'], rows)}`;
 }
 
 /** The cells must already be escaped. */

@@ -50,7 +50,9 @@ export function rebalancesHtml(run: DrillRunRecord): string {
     if (shown.length === 0) return '';
     const drawn = shown.map((each) => rebalanceHtml(each, lanes, startMs, startMs + run.elapsedMs));
     const cut =
-      rebalances.length > shown.length ? `<p class="soft">The first ${shown.length} of ${rebalances.length}.</p>` : '';
+      rebalances.length > shown.length
+        ? `<p class="soft">Showing the first ${shown.length} of ${rebalances.length}.</p>`
+        : '';
     return `${drawn.map((each) => `<h3>${text(group)}, ${each}`).join('')}${cut}`;
   });
   return groups.every((each) => each === '') ? '' : `<h2>Rebalances</h2>${groups.join('')}`;
@@ -108,11 +110,11 @@ function rebalanceHtml(
   });
   const cut =
     picture.lanes.length > lanesMax
-      ? `<p class="soft">The first ${lanesMax} of ${plural(picture.lanes.length, 'member')}.</p>`
+      ? `<p class="soft">Showing the first ${lanesMax} of ${plural(picture.lanes.length, 'member')}.</p>`
       : '';
   const at = ((wallMs - startMs) / 1000).toFixed(2);
   return `generation ${text(generation)}, at ${at} s${kind === null ? '' : `, ${text(kind)}`}</h3>
-<p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Why: ${simplifyRebalanceReason(reason).replace(/\.$/, '')}.`}`)}</p>
+<p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Reason: ${simplifyRebalanceReason(reason).replace(/\.$/, '')}.`}`)}</p>
 <div class="rebalance"><div class="row axis"><span></span><span class="lane">${ticks.join('')}</span></div>${members.join('')}${row('unassigned', `${spans}${unowned.join('')}`, 'Revoked from one member and not yet assigned to another')}</div>${cut}`;
 }
 

@@ -28,7 +28,7 @@ test('findShortenedTimeouts lists only the broker session timeout after a leader
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(
-    'The timeouts of this run are short. With Kafka’s defaults a silent broker is fenced after 9 s (broker.session.timeout.ms).',
+    'The timeouts of this run are short. With Kafka’s defaults, an unresponsive broker is fenced after 9 s (broker.session.timeout.ms).',
   );
   expect(findShortenedTimeouts({ ...run, profile: 'kafka' })).toEqual([]);
   expect(shortenedTimeoutsText([])).toBeNull();

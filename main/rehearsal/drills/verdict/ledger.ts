@@ -106,7 +106,7 @@ function bucketOf(copies: number, isKnown: boolean): LedgerOutcome {
 
 function responseText({ outcome, offset, error, isRefused }: SentRecord): string {
   if (outcome === 'acknowledged') return offset === null ? 'written' : `written at ${offset}`;
-  return `${error ?? 'nothing'}${isRefused ? '' : ', may be written'}`;
+  return `${error ?? 'nothing'}${isRefused ? '' : ', may have been written'}`;
 }
 
 /**

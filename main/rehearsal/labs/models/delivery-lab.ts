@@ -21,7 +21,7 @@ export const consumerVariants: readonly DeliveryVariant[] = [
   {
     client: 'exactly-once',
     title: 'One transaction for both',
-    hint: 'exactly once for read_committed readers; mails, payments and databases are not covered',
+    hint: 'exactly once for read_committed readers; emails, payments and databases are not covered',
   },
 ];
 

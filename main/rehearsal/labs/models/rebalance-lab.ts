@@ -10,7 +10,7 @@ export type RebalanceVariant = {
 export const rebalanceVariants: readonly RebalanceVariant[] = [
   { group: 'eager', title: 'Classic, eager (range)' },
   { group: 'cooperative', title: 'Classic, cooperative-sticky' },
-  { group: 'kip-848', title: 'KIP-848, the coordinator assigns' },
+  { group: 'kip-848', title: 'KIP-848, server-side assignment' },
 ];
 
 export type RebalanceEvent = {
@@ -43,7 +43,7 @@ export function generateRebalanceLabDrill({ name, title, story }: RebalanceEvent
 title: Rebalance - ${title.toLowerCase()}
 teaches: Depending on its protocol, the same event stops all, some or no members of a group.
 story: |
-  Three groups of three members read the same twelve partitions, each with another protocol. ${story}
+  Three groups of three members read the same twelve partitions, each with a different protocol. ${story}
 level: advanced
 tags: [consumer, rebalance]
 topics:
