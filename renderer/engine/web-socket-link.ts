@@ -196,8 +196,8 @@ class WebSocketLink {
     if (text.length > clientMessageBytesMax) {
       throw refused(
         'TOO_LARGE',
-        `This takes ${Math.ceil(text.length / 2 ** 20)} MB; the page can send ${clientMessageBytesMax / 2 ** 20} MB.`,
-        'Use a Kafka client for records as large as this.',
+        `The request is ${Math.ceil(text.length / 2 ** 20)} MB; the page can send at most ${clientMessageBytesMax / 2 ** 20} MB.`,
+        'Use a Kafka client for records of this size.',
       );
     }
     if (this.#connection.phase === 'connected') this.#socket?.send(text);

@@ -130,7 +130,7 @@ export class ClusterActions {
     const reply = await this.#requestOrNotify(
       'broker.powerLoss',
       { brokerId, torn: false },
-      `Broker ${brokerId} could not be switched off`,
+      `Broker ${brokerId} could not be powered off`,
     );
     if (reply === undefined) return;
     const start = { label: `Start broker ${brokerId}`, run: () => void this.broker('start', brokerId) };
@@ -226,14 +226,14 @@ export class ClusterActions {
   }
 
   async undoOffsets(groupId: string, number: number): Promise<void> {
-    const whatFailed = `The old offsets of ${groupId} were not put back`;
+    const whatFailed = `The previous offsets of ${groupId} were not restored`;
     const response = await this.#requestOrNotify('groups.undoOffsetChange', { groupId, number }, whatFailed);
     if (response === undefined) return;
-    this.#notices.done(`The old offsets of ${groupId} are back.`, null, `offsets of ${groupId}`);
+    this.#notices.done(`The previous offsets of ${groupId} were restored.`, null, `offsets of ${groupId}`);
   }
 
   async notice(): Promise<void> {
-    await this.#requestOrNotify('incident.notice', {}, 'That could not be saved');
+    await this.#requestOrNotify('incident.notice', {}, 'The problem could not be reported');
   }
 
   async diagnose(cause: IncidentCauseKind, place: string): Promise<void> {

@@ -122,7 +122,7 @@ const screenList = [
     parts: [
       {
         label: 'What if',
-        hint: 'What stops without a broker or a rack',
+        hint: 'Impact of losing a broker or a rack',
         words: 'outage safe to restart rolling zone',
         query: { tab: 'what-if' },
       },
@@ -136,8 +136,8 @@ const screenList = [
     key: 'a',
     task: 'manage',
     parts: [
-      { label: 'Users', hint: 'Who can log in', query: { tab: 'users' } },
-      { label: 'Access control lists', hint: 'Who may do what', query: { tab: 'acls' } },
+      { label: 'Users', hint: 'SCRAM users and passwords', query: { tab: 'users' } },
+      { label: 'Access control lists', hint: 'Permissions of principals on resources', query: { tab: 'acls' } },
     ],
   },
   {
@@ -166,8 +166,8 @@ const screenList = [
     task: 'rehearse',
     needsLocal: 'Drills run only on local clusters: they kill, freeze and cut off brokers.',
     parts: [
-      { label: 'On call', hint: 'Something breaks, and you find the cause', path: ['on-call'], inSidebar: true },
-      { label: 'Probe your program', hint: 'Find the moment that breaks it', path: ['probe'] },
+      { label: 'On call', hint: 'Diagnose and fix an unknown failure', path: ['on-call'], inSidebar: true },
+      { label: 'Probe your program', hint: 'Find the faults that break it', path: ['probe'] },
     ],
   },
   {
@@ -180,13 +180,13 @@ const screenList = [
     parts: [
       {
         label: 'Lab: key skew',
-        hint: 'Which partition a key goes to, and what a hot one does',
+        hint: 'How keys map to partitions, and the effect of hot keys',
         words: 'hot partition murmur2 hash partitioner lag',
         path: ['keys'],
       },
       {
         label: 'Lab: delivery semantics',
-        hint: 'What is lost or written twice',
+        hint: 'Lost and duplicated records',
         words: 'exactly once at least once at most once acks idempotence duplicates transactions',
         path: ['delivery'],
       },
@@ -198,7 +198,7 @@ const screenList = [
       },
       {
         label: 'Lab: retention and compaction',
-        hint: 'What is removed from a log, and what stays',
+        hint: 'How old records are removed from a log',
         words: 'segments tombstone cleaner delete old records',
         path: ['log'],
       },
@@ -233,7 +233,7 @@ const screenList = [
     parts: [
       {
         label: 'Transactions',
-        hint: 'Open transactions and the records that wait behind them',
+        hint: 'Open transactions and the records that they block',
         query: { tab: 'transactions' },
       },
     ],

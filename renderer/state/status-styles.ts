@@ -17,7 +17,7 @@ export const brokerStatusStyles: Readonly<Record<BrokerStatus, StatusStyle>> = {
     word: 'Starting',
     shape: 'clock',
     tone: 'degraded',
-    meaning: 'The process runs; it has not registered with the controller yet.',
+    meaning: 'The process is running but has not registered with the controller yet.',
   },
   fenced: {
     word: 'Fenced',
@@ -56,7 +56,7 @@ export const brokerStatusStyles: Readonly<Record<BrokerStatus, StatusStyle>> = {
 };
 
 export const replicaStatusStyles: Readonly<Record<ReplicaView['state'], StatusStyle>> = {
-  leader: { word: 'leader', shape: 'diamond', tone: 'accent', meaning: 'Takes the writes.' },
+  leader: { word: 'leader', shape: 'diamond', tone: 'accent', meaning: 'Accepts writes for the partition.' },
   'in-sync': {
     word: 'in sync',
     shape: 'disc',
@@ -162,14 +162,14 @@ export function quorumRoleStyle(role: string): StatusStyle {
       word: 'prospective',
       shape: 'half',
       tone: 'degraded',
-      meaning: 'Lost its leader and asks for pre-votes.',
+      meaning: 'Lost its leader and is requesting pre-votes.',
     },
     candidate: { word: 'candidate', shape: 'half', tone: 'degraded', meaning: 'Candidate in this epoch.' },
-    unattached: { word: 'unattached', shape: 'ring', tone: 'degraded', meaning: 'Knows no leader yet.' },
-    voted: { word: 'voted', shape: 'half', tone: 'degraded', meaning: 'Gave its vote and waits for the result.' },
-    resigned: { word: 'resigned', shape: 'half', tone: 'degraded', meaning: 'Gave up leading.' },
+    unattached: { word: 'unattached', shape: 'ring', tone: 'degraded', meaning: 'Has not discovered a leader yet.' },
+    voted: { word: 'voted', shape: 'half', tone: 'degraded', meaning: 'Has voted and is waiting for the result.' },
+    resigned: { word: 'resigned', shape: 'half', tone: 'degraded', meaning: 'Stepped down as leader.' },
     observer: { word: 'observer', shape: 'disc', tone: 'muted', meaning: 'Reads the metadata log without a vote.' },
-    unreachable: { word: 'unreachable', shape: 'ring', tone: 'lost', meaning: 'Reports nothing.' },
+    unreachable: { word: 'unreachable', shape: 'ring', tone: 'lost', meaning: 'Is not reporting its state.' },
   };
   return known[role.toLowerCase()] ?? { word: role.toLowerCase(), shape: 'ring', tone: 'muted', meaning: '' };
 }

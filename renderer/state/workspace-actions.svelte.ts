@@ -66,7 +66,7 @@ export class WorkspaceActions {
     const again = () => void this.start(workspace);
     if (workspace.settings.kind === 'external') {
       this.#notices.done(`Disconnected from ${name}; the cluster itself is not affected.`, {
-        label: 'Connect again',
+        label: 'Reconnect',
         run: again,
       });
     } else this.#notices.done(`${name} has stopped.`, { label: 'Start it', run: again });
@@ -87,12 +87,12 @@ export class WorkspaceActions {
   /** Stops an ephemeral cluster, which deletes its data. */
   async stopAndDeleteData({ id, name }: WorkspaceView): Promise<void> {
     await this.#bridge.request('workspaces.stop', { id });
-    this.#notices.done(`${name} has stopped; its data were removed.`);
+    this.#notices.done(`${name} has stopped; its data was removed.`);
   }
 
   async reset({ id, name }: WorkspaceView): Promise<void> {
     const { freedBytes } = await this.#bridge.request('workspaces.reset', { id });
-    this.#notices.done(`${name} was reset: ${formatBytes(freedBytes)} of data were removed.`);
+    this.#notices.done(`${name} was reset: ${formatBytes(freedBytes)} of data was removed.`);
   }
 
   async delete({ id, name }: WorkspaceView): Promise<void> {

@@ -31,7 +31,7 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
       word: 'In use',
       shape: 'disc',
       tone: 'muted',
-      meaning: `Another Highwater runs this directory now (pid ${runBy}). Stop that one to use it here.`,
+      meaning: `Another Highwater process (pid ${runBy}) is using this directory. Stop it to use the cluster here.`,
     };
   }
   if (workspace.settings.kind === 'external') return connectionStatusStyle(workspace);
@@ -50,8 +50,8 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
         shape: 'square',
         tone: 'muted',
         meaning: losesDataOnStop(workspace)
-          ? 'No broker runs. The cluster was ephemeral: its data were removed, and a start creates a new one.'
-          : 'No broker runs; its data and settings are kept.',
+          ? 'No broker is running. The cluster was ephemeral: its data was removed, and starting it creates a new one.'
+          : 'No broker is running. The cluster’s data and settings are kept.',
       };
   }
 }
@@ -64,9 +64,9 @@ function connectionStatusStyle({ state, figures, problem }: WorkspaceView): Stat
             word: 'Unreachable',
             shape: 'triangle',
             tone: 'lost',
-            meaning: 'No broker is responding. Highwater tries again.',
+            meaning: 'No broker is responding. Highwater is retrying.',
           }
-        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers answer.' };
+        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers are responding.' };
     case 'starting':
       return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };
     case 'failed':
@@ -98,7 +98,7 @@ export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
   if (settings.kind === 'external') return environmentStyles[settings.environment];
   if (drilling) return { word: 'drill', tone: 'degraded', meaning: 'A drill is breaking things here on purpose.' };
   const kept = ephemeral
-    ? ` Nothing of it is kept when ${losesDataOnStop(workspace) ? 'it stops' : 'Highwater ends'}.`
+    ? ` Its data is deleted when ${losesDataOnStop(workspace) ? 'it stops' : 'Highwater exits'}.`
     : '';
   return { word: ephemeral ? 'local, ephemeral' : 'local', tone: 'plain', meaning: `Runs on this machine.${kept}` };
 }
@@ -126,7 +126,7 @@ export function workspaceActionDisabledReason(
     if (verb === 'stop') return isTaken ? null : 'not connected';
     return verb !== 'duplicate' && isTaken ? 'disconnect first' : null;
   }
-  if (runBy !== null && verb !== 'duplicate') return `run by pid ${runBy}`;
+  if (runBy !== null && verb !== 'duplicate') return `in use by pid ${runBy}`;
   if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
   if (verb === 'stop') return !isTaken ? 'not running' : state === 'stopping' ? 'is stopping' : null;
   if (verb === 'duplicate') return null;

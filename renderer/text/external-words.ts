@@ -28,15 +28,15 @@ export const environmentStyles: Readonly<Record<Environment, EnvironmentStyle>> 
   production: {
     word: 'production',
     tone: 'lost',
-    meaning: 'A production cluster. Destructive actions ask for its name.',
+    meaning: 'A production cluster. Destructive actions require typing its name.',
   },
 };
 
 export const protocolDescriptions: Readonly<Record<SecurityProtocol, string>> = {
-  PLAINTEXT: 'No login, nothing encrypted.',
-  SSL: 'Encrypted, with a client certificate if the brokers ask for one.',
-  SASL_PLAINTEXT: 'Login, not encrypted.',
-  SASL_SSL: 'Encrypted, and login.',
+  PLAINTEXT: 'No authentication or encryption.',
+  SSL: 'Encrypted, with a client certificate if the brokers require one.',
+  SASL_PLAINTEXT: 'Authenticated, but not encrypted.',
+  SASL_SSL: 'Authenticated and encrypted.',
 };
 
 type MechanismWords = {
@@ -67,7 +67,7 @@ export const mechanismLabels: Readonly<Record<ExternalSettings['mechanism'], Mec
   },
   OAUTHBEARER: {
     label: 'OAUTHBEARER',
-    meaning: 'A token from an OAuth server by client credentials, or one that you have.',
+    meaning: 'Requests a token from an OAuth server with client credentials, or uses a token that you provide.',
     user: 'Client id',
     secret: 'Client secret',
   },

@@ -12,12 +12,12 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
 });
 
 test('a subject follows the default compatibility level only when the subject has no other settings', () => {
-  expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders follows the default now.');
+  expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders now uses the default.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(compatibilityOverrideRemovedText('orders', other)).toBe(
-    'orders has no level of its own now. Because it has other settings, BACKWARD applies regardless of the default.',
+    'orders no longer has its own compatibility level. Because it has other settings, BACKWARD applies regardless of the default.',
   );
-  expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders has no level of its own now.');
+  expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders no longer has its own compatibility level.');
   expect(
     [{ level: null }, other, {}, { level: 'NONE' }].map((levels) => compatibilityLevelText(levels, 'FULL')),
   ).toEqual(['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE']);

@@ -40,11 +40,11 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLe
  * registry reports after the removal.
  */
 export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
-  if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
+  if (now?.level === null && now.builtInLevel === undefined) return `${subject} now uses the default.`;
   const inForce = now?.level ?? now?.builtInLevel;
   const why =
     inForce === undefined ? '' : ` Because it has other settings, ${inForce} applies regardless of the default.`;
-  return `${subject} has no level of its own now.${why}`;
+  return `${subject} no longer has its own compatibility level.${why}`;
 }
 
 /** Parses schema references, one `NAME = SUBJECT VERSION` per line, for example `customer.proto = customer.proto 1`. */

@@ -13,10 +13,10 @@
 
 <main>
   <PageHead title="Access">
-    {#snippet facts()}<span>who may use how much, who may log in, who may do what</span>{/snippet}
+    {#snippet facts()}<span>client quotas, SCRAM users and ACLs</span>{/snippet}
   </PageHead>
   <Tabs
-    label="Views of access"
+    label="Access views"
     current={tab}
     onchange={(id) => router.setQuery({ tab: id === 'quotas' ? null : id, q: null })}
     tabs={[

@@ -123,7 +123,7 @@
       >
       {#if events.length >= journalEventsKeptMax}<span>the last {formatCount(journalEventsKeptMax)} are kept</span>{/if}
       {#if chosen !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
-      {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} held back</span>{/if}
+      {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} pending</span>{/if}
     {/snippet}
     {#snippet actions()}
       <Button size="small" tip="Space" onclick={() => cluster.togglePause()}>
@@ -173,7 +173,7 @@
         onclose={() => router.setQuery({ event: null })}
       />{/if}
   {/snippet}
-  <SplitPane label="Width of the event details" bind:size least={300} second={selected ? inspector : undefined}>
+  <SplitPane label="Event panel width" bind:size least={300} second={selected ? inspector : undefined}>
     {#snippet first()}
       <DataTable
         label="Events, newest first"
@@ -190,12 +190,12 @@
             width: 84,
             align: 'end',
             cell: sinceCell,
-            tip: 'Since the kill, freeze or stop before it; exact',
+            tip: 'Time since the previous kill, freeze or stop; exact',
           },
           { id: 'kind', label: 'Kind', width: 160, cell: kindCell },
           {
             id: 'sentence',
-            label: 'What happened',
+            label: 'Description',
             width: 320,
             grow: true,
             text: (row) => describeJournalEvent(row.event),
@@ -220,7 +220,7 @@
       >
         {#snippet empty()}
           {#if events.length === 0}
-            <EmptyState title="Nothing has happened yet">Every change of the cluster appears here.</EmptyState>
+            <EmptyState title="Nothing has happened yet">Every change to the cluster appears here.</EmptyState>
           {:else if text === '' && source === '' && hidden.size === 0}
             <EmptyState title="Only internal topics have events">
               {#snippet actions()}

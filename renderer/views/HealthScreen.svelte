@@ -99,7 +99,7 @@
     </PageHead>
     {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
     <Tabs
-      label="Views of the cluster’s health"
+      label="Health views"
       current={tab}
       onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
       tabs={[
@@ -122,7 +122,7 @@
       {:else if tab === 'what-if' && shape !== null}
         <WhatIfTab {shape} />
       {:else if tab === 'what-if' || report === null}
-        <EmptyState title="Reading the cluster…">The check only reads. It changes nothing in the cluster.</EmptyState>
+        <EmptyState title="Reading the cluster…">The check is read-only and does not change the cluster.</EmptyState>
       {:else if tab === 'not-checked'}
         <NotCheckedTab {report} />
       {:else}

@@ -18,8 +18,8 @@
       <span
         >{tab === 'presets'
           ? model.current.facts.external
-            ? 'what each preset promises and risks'
-            : 'what each preset costs and risks, measured here on topics of its own that are deleted afterwards'
+            ? 'guarantees and risks of each preset'
+            : 'costs and risks of each preset, measured on temporary topics in this cluster'
           : 'as reported by the transaction coordinators'}</span
       >
     {/snippet}
@@ -28,7 +28,7 @@
     {/snippet}
   </PageHead>
   <Tabs
-    label="Views of producers"
+    label="Producer views"
     current={tab}
     onchange={(id) => router.setQuery({ tab: id === 'presets' ? null : id, q: null, show: null, id: null })}
     tabs={[

@@ -34,7 +34,7 @@
   {:else}
     <QuorumNodes />
     <Tabs
-      label="Views of the quorum"
+      label="Quorum views"
       current={tab}
       onchange={(id) => router.setQuery({ tab: id === 'elections' ? null : id, q: null, offset: null })}
       tabs={[

@@ -157,7 +157,7 @@
     },
     {
       id: 'took',
-      label: 'Took',
+      label: 'Duration',
       width: 74,
       align: 'end',
       text: (row) => (row.state === 'under way' ? '…' : formatDuration(requestDurationMs(row))),
@@ -240,7 +240,7 @@
         >Clear filters</Button
       >{/if}
   </Toolbar>
-  <SplitPane label="Width of the request" bind:size={detailsWidth} least={320} second={selected ? details : undefined}>
+  <SplitPane label="Request panel width" bind:size={detailsWidth} least={320} second={selected ? details : undefined}>
     {#snippet first()}
       <div
         class="list"
@@ -294,7 +294,7 @@
         >{/if}
       {#if found.length > listed.length}<span role="status"
           >{formatCount(found.length - listed.length)} newer {isHovered
-            ? 'held back while you point at the list'
+            ? 'pending while you hover over the list'
             : 'at the top of the list'}</span
         >{/if}
       {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
@@ -331,7 +331,7 @@
       onclose={() => router.setQuery({ hold: null })}
     />
   {/if}
-  <SplitPane direction="below" label="Height of the requests" bind:size={requestsHeight} least={200} leastFirst={90}>
+  <SplitPane direction="below" label="Request list height" bind:size={requestsHeight} least={200} leastFirst={90}>
     {#snippet first()}
       <ClientTable
         {clients}

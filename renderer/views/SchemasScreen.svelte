@@ -26,7 +26,7 @@
     <EmptyState
       title={isExternal ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
     >
-      {#if isExternal}Disconnect, name the registry in the settings of the connection, and connect again.
+      {#if isExternal}Disconnect, add the registry in the connection settings, and reconnect.
       {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
         brokers.{/if}
       {#snippet actions()}

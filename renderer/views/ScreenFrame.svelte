@@ -79,7 +79,7 @@
   {:else if View}<View />{:else}
     <main aria-busy="true">
       <h1 class="visually-hidden">{entry.label}</h1>
-      <p class="waiting caption">{entry.label} is being loaded…</p>
+      <p class="waiting caption">Loading {entry.label}…</p>
     </main>
   {/if}
 </div>

@@ -40,7 +40,7 @@
       ? []
       : [
           { name: 'Data directory', value: facts.dataDir, copy: true },
-          { name: 'Kept after the app ends', value: facts.ephemeral ? 'no, it is ephemeral' : 'yes', copy: false },
+          { name: 'Kept after the app exits', value: facts.ephemeral ? 'no, it is ephemeral' : 'yes', copy: false },
         ]),
     { name: 'Brokers', value: model.current.brokers.map((broker) => broker.id).join(', '), copy: false },
     ...(facts.external === null
@@ -52,8 +52,8 @@
       { name: protocol, value: bootstrap, copy: true },
       ...(isBetweenNodes === null
         ? []
-        : [{ name: 'Among brokers and controllers', value: isBetweenNodes ? protocol : 'PLAINTEXT', copy: false }]),
-      ...(tls?.files ? [{ name: 'Clients trust', value: tls.files.authority, copy: true }] : []),
+        : [{ name: 'Inter-node protocol', value: isBetweenNodes ? protocol : 'PLAINTEXT', copy: false }]),
+      ...(tls?.files ? [{ name: 'CA certificate', value: tls.files.authority, copy: true }] : []),
       ...(tls?.certificateEndsMs
         ? [{ name: 'Certificate expires', value: formatDateTime(tls.certificateEndsMs), copy: false }]
         : []),

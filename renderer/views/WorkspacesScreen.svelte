@@ -61,17 +61,17 @@
     {#if workspaces.refusal}<div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>{/if}
   {:else if list.length === 0}
     <EmptyState title="No clusters yet">
-      A cluster is a few real brokers on this machine, with a directory of its own.
+      A cluster is a few real brokers on this machine, with its own data directory.
       {#snippet actions()}
         <Button look="primary" onclick={() => workspaceActions.open({ kind: 'create' })}>Create a cluster</Button>
       {/snippet}
     </EmptyState>
   {:else}
-    <Toolbar label="Which clusters are shown">
+    <Toolbar label="Cluster filters">
       <SearchBox label="Filter clusters" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
       <span class="caption truncate">in <span class="mono">{workspaces.list.root}</span></span>
     </Toolbar>
-    <SplitPane label="Width of the details" bind:size={detailWidth} least={300} second={selected ? details : undefined}>
+    <SplitPane label="Details panel width" bind:size={detailWidth} least={300} second={selected ? details : undefined}>
       {#snippet first()}
         <WorkspaceTable workspaces={shown} total={list.length} selected={selected?.id ?? null} />
       {/snippet}

@@ -45,7 +45,7 @@ test('an offset reset is refused while the group has members, and an empty group
   await go(app, 'Groups');
   await app.getByRole('button', { name: 'Start the demo workload' }).click();
   await app.getByRole('link', { name: 'billing' }).click();
-  await expect(app.getByRole('figure', { name: /Lag of the last/ })).toContainText('Lag');
+  await expect(app.getByRole('figure', { name: /Lag over the last/ })).toContainText('Lag');
   const committed = app.getByRole('grid', { name: 'Partitions of the group' }).getByRole('row').nth(1);
   await expect(committed).toContainText('highwater-demo');
   await expectAccessible(app);
@@ -78,11 +78,11 @@ test('an offset reset is refused while the group has members, and an empty group
   await expect(dialog.getByRole('button', { name: 'Reset 1 partition' })).toBeEnabled();
   await dialog.getByRole('textbox', { name: 'Partitions' }).fill('');
   // An empty time field is an error, not timestamp 0.
-  await dialog.getByLabel('Go to').selectOption('timestamp');
+  await dialog.getByLabel('Position').selectOption('timestamp');
   await dialog.getByLabel('Time', { exact: true }).fill('');
   await expect(dialog.getByRole('alert')).toHaveText('Choose a time.');
   await expect(dialog.getByRole('button', { name: /^Reset/ })).toBeDisabled();
-  await dialog.getByLabel('Go to').selectOption('earliest');
+  await dialog.getByLabel('Position').selectOption('earliest');
   await dialog.getByRole('button', { name: 'Reset 6 partitions' }).click();
   await expect(dialog).toBeHidden();
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
@@ -94,7 +94,7 @@ test('an offset reset is refused while the group has members, and an empty group
   // Both the pop-up notice and the group's page offer to undo the reset. The button on the page works by keyboard.
   await expect(app.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Undo' })).toBeVisible();
   await app.getByRole('button', { name: 'Undo reset' }).press('Enter');
-  await expect(app.getByText('The old offsets of demo-billing are back.')).toBeVisible();
+  await expect(app.getByText('The previous offsets of demo-billing were restored.')).toBeVisible();
   await expect(app.getByRole('button', { name: 'Undo reset' })).toHaveCount(0);
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeFocused();
   const [old] = await admin.fetchOffsets({ groupId: 'demo-billing', topics: ['demo-orders'] });
@@ -103,7 +103,7 @@ test('an offset reset is refused while the group has members, and an empty group
   await app.getByRole('button', { name: 'Delete…' }).click();
   await app.getByRole('menuitem', { name: 'Delete group' }).click();
   await dialog.getByRole('button', { name: 'Delete group' }).click();
-  await expect(app.getByRole('heading', { name: 'No consumer group yet' })).toBeVisible();
+  await expect(app.getByRole('heading', { name: 'No consumer groups yet' })).toBeVisible();
   expect((await admin.listGroups()).groups).toEqual([]);
   await admin.disconnect();
 });
@@ -237,7 +237,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await app.getByLabel('Words, orders-3, kind, id').fill('leader elected');
   const events = app.getByRole('grid', { name: 'Events, newest first' });
   await events.getByRole('row').nth(1).click();
-  const chosen = app.getByRole('complementary', { name: 'Chosen event' });
+  const chosen = app.getByRole('complementary', { name: 'Selected event' });
   await expect(chosen).toContainText('partition.leaderElected');
   await expectAccessible(app);
   const download = app.waitForEvent('download');
@@ -297,7 +297,7 @@ test('shows an open transaction and fences its producer', async ({ app, cluster 
   await expect(app.getByRole('grid', { name: 'Partitions of the transaction' })).toContainText('orders-0');
   await expectAccessible(app);
   await app.getByRole('button', { name: 'Fence…' }).click();
-  await app.getByRole('dialog').getByRole('button', { name: 'Fence it' }).click();
+  await app.getByRole('dialog').getByRole('button', { name: 'Fence producer' }).click();
   // Fencing aborts the open transaction, and the new producer epoch has no transaction yet.
   await expect(row).toContainText('None');
   await expect(transaction.commit()).rejects.toThrow();

@@ -51,7 +51,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await form.getByLabel('User').fill('alice');
   await form.getByLabel('Password').fill(password);
   const authority = readFileSync(join(theirs.ready.dataDir, 'highwater', 'tls', 'ca.pem'), 'utf8');
-  await form.getByRole('textbox', { name: 'Authority' }).fill(authority.replaceAll('\n', ' '));
+  await form.getByRole('textbox', { name: 'CA certificate' }).fill(authority.replaceAll('\n', ' '));
   await form.getByRole('button', { name: 'Test', exact: true }).click();
   await expect(form.getByRole('status')).toContainText(`can use cluster ${theirs.ready.clusterId}`);
   await expectAccessibleInBothThemes(page);
@@ -151,7 +151,7 @@ test('fills in the connection form, including the CA certificate and schema regi
   await expect(form).toContainText('Filled in from the configuration');
   await expect(form).toContainText('Not supported: ssl.cipher.suites');
   await expect(form.getByLabel('User', { exact: true })).toHaveValue('alice');
-  for (const name of ['Authority', 'Registry authority'])
+  for (const name of ['CA certificate', 'Registry CA certificate'])
     await expect(form.getByRole('textbox', { name, exact: true })).toHaveValue(/BEGIN CERTIFICATE/);
   await expect(form.getByLabel('Registry user')).toHaveValue('alice');
   await expectAccessibleInBothThemes(page);
@@ -183,5 +183,5 @@ test('fills in the connection form, including the CA certificate and schema regi
   await expect(clusters.row('Second')).toContainText('Connected');
   await clusters.choose('Second', 'Disconnect');
   await clusters.choose('Second', 'Edit connection');
-  await expect(form).toContainText('Changes of this registry apply to Pasted, too.');
+  await expect(form).toContainText('Changes to this registry apply to Pasted, too.');
 });

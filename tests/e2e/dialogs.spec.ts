@@ -123,7 +123,7 @@ test('the unclean election dialog shows which records may be lost before any ele
   await page.getByRole('button', { name: 'Actions for orders-0' }).click();
   await page.getByRole('menuitem', { name: /Elect a leader uncleanly/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Elect a leader of orders-0 from outside the ISR?' });
-  await expect(dialog.getByRole('grid', { name: 'What may be lost' }).getByRole('row')).toHaveCount(2);
+  await expect(dialog.getByRole('grid', { name: 'Possible data loss' }).getByRole('row')).toHaveCount(2);
   expect(seen.sent).toBe(0);
 });
 

@@ -88,7 +88,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
     .first()
     .click();
   await expect(page).not.toHaveURL(new RegExp(`at=${decidedAt}\\b`));
-  await page.getByRole('button', { name: /^To the election that drill-payments-\d waited for/ }).click();
+  await page.getByRole('button', { name: /^Go to the election that drill-payments-\d waited for/ }).click();
   const elections = evidence.getByRole('row', { name: /drill-payments-\d Broker/ });
   const decided = (await elections.getByRole('button').allTextContents()).map((each) => Number(each.replace(' s', '')));
   const shown = Number((await page.locator('output').textContent())?.replace(' s', ''));
@@ -117,7 +117,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
 
   // Compare with the first run, and download the report.
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('heading', { name: 'What differs' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Differences' })).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Report' }).click();
   const report = readFileSync(await (await download).path(), 'utf8');

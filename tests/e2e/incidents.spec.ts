@@ -27,7 +27,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await expectAccessible(page, 'the way in');
   await page.getByRole('button', { name: 'Go on call' }).click();
   await expect(page.getByRole('status')).toContainText('Watch the clients');
-  const log = page.getByRole('region', { name: 'What the clients log' });
+  const log = page.getByRole('region', { name: 'Client log' });
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
@@ -51,7 +51,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
 
   await navigateToHash(page, '#/topics/drill-payments?tab=configs');
   await page.getByRole('row', { name: /max\.message\.bytes/ }).click();
-  await page.getByRole('button', { name: 'Back to 1048588' }).click();
+  await page.getByRole('button', { name: 'Reset to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
   await expect(log).toContainText('resumed writing');
   await page.getByRole('button', { name: 'Close the incident' }).click();
@@ -62,7 +62,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   const verdict = page.getByRole('region', { name: 'Verdict' });
   await expect(verdict).toContainText('Found and fixed', { timeout: 90_000 });
   await expect(verdict).toContainText('topic drill-payments');
-  const report = page.getByRole('region', { name: 'The incident' });
+  const report = page.getByRole('region', { name: 'Incident summary' });
   await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');
   await expect(report.locator('dl')).not.toContainText('never');
   await expect(page.getByRole('list', { name: 'Timeline as a list' })).toContainText('closed the incident');

@@ -28,7 +28,7 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
 
   // The partition that the lab computes for a key must be the one that kafkajs chooses.
   await page.getByLabel('Type a key').fill('customer-é');
-  const lookup = page.getByRole('group', { name: 'Where does a key go?' });
+  const lookup = page.getByRole('group', { name: 'Key lookup' });
   const partition = Number(/→ partition (\d+)/.exec((await lookup.textContent()) ?? '')?.[1]);
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'twelve', numPartitions: 12 }] });
   const producer = kafka.producer();
@@ -39,17 +39,17 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
 
   // Try another remedy for the skew: keep the plain keys and double the partition count. The preview must warn that
   // keys move to other partitions.
-  await fixedSetup.getByLabel('Key of a record').selectOption('plain key');
+  await fixedSetup.getByLabel('Record key').selectOption('plain key');
   await fixedSetup.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
   await expect(fixedSetup).toContainText('keys move');
   await expect(fixedSetup.getByRole('list', { name: 'Partitions' }).getByRole('listitem')).toHaveCount(24);
   await fixedSetup.getByRole('spinbutton', { name: 'Partitions' }).fill('12');
-  await fixedSetup.getByLabel('Key of a record').selectOption('hot keys split');
+  await fixedSetup.getByLabel('Record key').selectOption('hot keys split');
   await expectAccessible(page, 'computed');
 
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();
   const figure = (name: string) =>
-    page.locator('dl[aria-label="The run"] > div').filter({ hasText: name }).locator('dd');
+    page.locator('dl[aria-label="Run summary"] > div').filter({ hasText: name }).locator('dd');
   const lag = async () => Number((await figure('Highest lag').textContent())?.replace(/\D/g, ''));
   await expect.poll(lag, { timeout: 60_000 }).toBeGreaterThan(600);
   expect(await admin.listTopics()).toContain('highwater-lab-keys');

@@ -32,7 +32,7 @@ test('an import previews its lines, skips an invalid one, and shows the offset o
     .fill('{"key":"imported-1","value":{"total":1}}\n{"key":\n{"key":"imported-2","value":null}');
   const preview = dialog.getByRole('grid', { name: 'Lines to import' });
   await expect(preview.getByRole('row', { name: /imported-1.*\{"total":1\}/ })).toBeVisible();
-  await expect(preview.getByRole('row', { name: /2.*left out: .*JSON/ })).toBeVisible();
+  await expect(preview.getByRole('row', { name: /2.*skipped: .*JSON/ })).toBeVisible();
   await expect(dialog.getByLabel('Value', { exact: true })).toHaveValue('value');
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Import 2' }).click();
@@ -76,13 +76,13 @@ test('a file with an ambiguous format cannot be imported until the user resolves
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'The day' }).click();
   await expect(preview.getByRole('row', { name: /2026-01-01 00:00:00/ })).toBeVisible();
-  await expect(preview.getByRole('row', { name: /4.*left out: "order-5" is not a time/ })).toBeVisible();
+  await expect(preview.getByRole('row', { name: /4.*skipped: "order-5" is not a time/ })).toBeVisible();
   await dialog.getByRole('button', { name: 'Import 2' }).click();
   await expect(dialog.getByText('2 records written')).toBeVisible();
 
   await dialog.getByLabel('File of records').setInputFiles(importFile('one-column.csv'));
-  await expect(dialog.getByText('Does the first line, value, name the columns?')).toBeVisible();
-  await dialog.getByRole('button', { name: 'It names the columns' }).click();
+  await expect(dialog.getByText('Is the first line, value, a header row?')).toBeVisible();
+  await dialog.getByRole('button', { name: 'It is a header row' }).click();
   await expect(dialog.getByRole('button', { name: 'Import 2' })).toBeEnabled();
   await expect(preview.getByRole('row', { name: /2.*hello/ })).toBeVisible();
 

@@ -25,7 +25,7 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
   await page.getByRole('textbox', { name: 'Writes topics' }).fill('invoices');
   await page.getByRole('button', { name: 'Probe it' }).click();
   const probe = page.getByRole('region', { name: 'Running probe' });
-  await expect(probe).toContainText('1 moment broke it so far', { timeout: 60_000 });
+  await expect(probe).toContainText('1 fault caused a failure so far', { timeout: 60_000 });
   await expectAccessible(page, 'probe');
   await probe.getByRole('button', { name: 'Stop' }).click();
 

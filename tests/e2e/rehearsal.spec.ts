@@ -50,7 +50,7 @@ test('a rehearsal on a cloned cluster shows a single-replica outage, shows none 
 
     await page.getByRole('button', { name: 'Rehearse with the fix' }).click();
     await expect(verdict).toContainText('Every tested partition and group kept working', { timeout: rehearsalMs });
-    await page.getByRole('button', { name: 'As it is' }).click();
+    await page.getByRole('button', { name: 'Current setup' }).click();
     await expect(verdict).toContainText('1 partition went offline');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Report' }).click();

@@ -107,7 +107,7 @@ test('freezing the active controller shows a new controller, and the controller 
   await expect(clusterPage.brokerHead(1)).toContainText('Frozen');
   await expect(clusterPage.brokerHead(2).getByRole('img', { name: /Active controller, epoch 5/ })).toBeVisible();
   await clusterPage.event('is now the active controller').click();
-  const details = clusterPage.page.getByRole('complementary', { name: 'Chosen event' });
+  const details = clusterPage.page.getByRole('complementary', { name: 'Selected event' });
   await details.getByRole('button', { name: /Because: Node 2 won the quorum election/ }).click();
   await expect(details).toContainText('Node 2 won the quorum election of epoch 5.');
 });
@@ -260,7 +260,7 @@ test('pausing the UI holds back cluster updates until the user resumes', async (
   await expect(clusterPage.statusBar()).toContainText('Paused');
   const cell = clusterPage.leader(clusterPage.partition('orders', 0));
   const before = await cell.textContent();
-  await expect(clusterPage.statusBar()).toContainText(/[1-9]\d changes held back/);
+  await expect(clusterPage.statusBar()).toContainText(/[1-9]\d changes pending/);
   await expect(cell).toHaveText(before ?? '');
   await clusterPage.page.keyboard.press('Space');
   await expect(clusterPage.statusBar()).toContainText('Live');

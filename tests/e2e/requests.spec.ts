@@ -110,7 +110,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
     .getByRole('row', { name: /NOT_LEADER_OR_FOLLOWER/ })
     .first()
     .click();
-  await expect(details).toContainText('This broker is not the leader of the partition');
+  await expect(details).toContainText('This broker is not, or is no longer, the leader of the partition');
   await expect(details).toContainText('refreshes its metadata and retries with the new leader');
   const attempts = details.getByRole('list', { name: 'Attempts' }).getByRole('button');
   await expect(attempts.last()).toContainText(`broker ${first}`);

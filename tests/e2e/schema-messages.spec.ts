@@ -120,7 +120,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
     await page.getByRole('button', { name: /Produce again/ }).click();
     const refund = page.getByRole('dialog', { name: 'Produce to payments' });
     await expect(refund.getByRole('textbox', { name: 'Value' })).toContainText('"reason": "broken"');
-    await expect(refund.getByText('__value_schema_id names the schema of the value')).toBeVisible();
+    await expect(refund.getByText('__value_schema_id identifies the schema of the value')).toBeVisible();
     await produce(refund, '{"id": 6, "reason": "broken"}');
     await refund.getByRole('button', { name: 'Close' }).first().click();
     await expect(page.getByRole('row', { name: '{"id":6,"reason":"broken"}' })).toBeVisible();

@@ -38,8 +38,8 @@ test('a schema can be registered, evolved compatibly and used to decode messages
     const level = page.getByLabel('Compatibility');
     await expect(level.getByRole('option', { name: 'BACKWARD (default)' })).toBeAttached();
     await level.selectOption('FULL');
-    await page.getByRole('button', { name: 'Back to default' }).click();
-    await expect(page.getByText('orders-value follows the default now.')).toBeVisible();
+    await page.getByRole('button', { name: 'Revert to default' }).click();
+    await expect(page.getByText('orders-value now uses the default.')).toBeVisible();
     await expect(level).toHaveValue('default');
 
     const kafka = createKafkaJsClient(cluster.ready.bootstrap);

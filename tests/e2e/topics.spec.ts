@@ -83,7 +83,7 @@ test('the config editor validates a value while typing, saves a topic override, 
   await value.fill('1');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(grid.getByRole('row', { name: /min\.insync\.replicas 1 this topic/ })).toBeVisible();
-  await page.getByRole('button', { name: /Back to 2/ }).click();
+  await page.getByRole('button', { name: /Reset to 2/ }).click();
   await expect(grid.getByRole('row', { name: /min\.insync\.replicas 2 server file/ })).toBeVisible();
   await expect(value).toHaveValue('2');
   await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();
@@ -184,7 +184,7 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await plan.getByLabel('Replication factor').fill('2');
   await expect(plan.getByRole('status').first()).toContainText('nothing is copied');
   await plan.getByLabel('Move off broker').selectOption('3');
-  await expect(plan.getByRole('status').first()).toContainText('can’t leave');
+  await expect(plan.getByRole('status').first()).toContainText('can’t be moved');
   await expectAccessible(page, 'plan', '[role=dialog]');
   await page.keyboard.press('Escape');
 
@@ -222,7 +222,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
   await page.getByRole('button', { name: 'in 7 d' }).click();
   // All three segments are within the topic's two-day retention now, and all will have expired in seven days.
-  await expect(page.getByText(/Gone in 7 d/)).toBeVisible();
+  await expect(page.getByText(/Deleted in 7 d/)).toBeVisible();
   await expect(page.getByText('3 segments', { exact: false }).first()).toBeVisible();
   const records = page.getByRole('grid', { name: 'Records and compaction' });
   await expect(records.getByRole('row', { name: /customer-\d+ .*(stays|is newer)/ }).first()).toBeVisible();

@@ -174,7 +174,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       // Seed 5 selects the incident in which a consumer hangs. Its only symptom is growing lag.
       await page.getByLabel('Seed').fill('5');
       await page.getByRole('button', { name: 'Go on call' }).click();
-      const clients = page.getByRole('region', { name: 'The clients' });
+      const clients = page.getByRole('region', { name: 'Client activity' });
       await clients
         .getByText(/^\d,\d{3}$/)
         .first()
@@ -196,7 +196,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('button', { name: 'Request repair' }).waitFor();
       await page.getByRole('button', { name: 'Close the incident' }).click();
       await page.getByRole('button', { name: 'Close and show the report' }).click();
-      await page.getByRole('region', { name: 'The incident' }).waitFor({ timeout: 90_000 });
+      await page.getByRole('region', { name: 'Incident summary' }).waitFor({ timeout: 90_000 });
       await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
     },
   },

@@ -27,7 +27,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Groups', hash: '#/groups', ready: row1('Consumer groups') },
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: row1('Partitions of the group') },
   { name: 'What if', hash: '#/health?without=broker:1', ready: row1('Safe to restart now') },
-  { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Views of the quorum"]' },
+  { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Quorum views"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },
   // Wait for the list itself instead of a row. Brokers trace requests only while this screen is open, so the list

@@ -17,7 +17,7 @@
   const purposes: readonly { readonly id: AclPurpose; readonly label: string }[] = [
     { id: 'produce', label: 'Write to a topic' },
     { id: 'consume', label: 'Read a topic in a group' },
-    { id: 'own', label: 'Do everything with a topic' },
+    { id: 'own', label: 'Full access to a topic' },
     { id: 'single', label: 'A single operation, allowed or denied' },
   ];
   const kinds = Object.keys(operationsByResource) as (keyof typeof operationsByResource)[];
@@ -85,9 +85,7 @@
 
   async function save(): Promise<void> {
     await cluster.bridge.request('access.createAcls', { acls: [...acls] });
-    notices.done(
-      `${plural(acls.length, 'entry', 'entries')} for ${acls[0]?.principal ?? principal} apply from now on.`,
-    );
+    notices.done(`Created ${plural(acls.length, 'entry', 'entries')} for ${acls[0]?.principal ?? principal}.`);
     open = false;
     await onsaved();
   }
@@ -128,7 +126,7 @@
           </select>
         {/snippet}
       </Field>
-      <Field label="On" wide={isCluster}>
+      <Field label="Resource type" wide={isCluster}>
         {#snippet control(props)}
           <select
             {...props}
@@ -148,7 +146,7 @@
     <Field label="User" hint="* for all users">
       {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value={principal} />{/snippet}
     </Field>
-    <Field label="From" hint="empty: anywhere">
+    <Field label="Host" hint="empty: any host">
       {#snippet control(props)}
         <input {...props} type="text" spellcheck="false" placeholder="192.0.2.7" bind:value={host} />
       {/snippet}

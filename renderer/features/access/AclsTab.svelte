@@ -101,8 +101,8 @@
     <span class="space"></span>
     <Button size="small" onclick={() => (open = true)}>Allow or deny…</Button>
   </Toolbar>
-  <Toolbar label="Who may">
-    <span class="words">Who may</span>
+  <Toolbar label="Access check">
+    <span class="words">Who can</span>
     <select
       aria-label="Operation"
       value={operation ?? ''}
@@ -112,7 +112,7 @@
       {#each operationsByResource[kind] as each (each)}<option value={each}>{each}</option>{/each}
     </select>
     <select
-      aria-label="Kind of resource"
+      aria-label="Resource type"
       value={kind}
       onchange={(event) => router.setQuery({ on: event.currentTarget.value, may: null })}
     >
@@ -132,7 +132,7 @@
         {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}</span
       >
     {:else if name !== ''}<span class="words"
-        >{plural(queriedAccess.length, 'entry', 'entries')} on it, on * and on prefixes.</span
+        >{plural(queriedAccess.length, 'entry', 'entries')} found, including wildcards and prefixes.</span
       >{/if}
   </Toolbar>
   {#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
@@ -150,14 +150,20 @@
         text: (acl) => acl.principal,
         sortBy: (acl) => acl.principal,
       },
-      { id: 'host', label: 'From', width: 110, text: (acl) => (acl.host === '*' ? 'anywhere' : acl.host) },
+      { id: 'host', label: 'Host', width: 110, text: (acl) => (acl.host === '*' ? 'anywhere' : acl.host) },
       { id: 'permission', label: 'Permission', width: 90, cell: permissionCell, sortBy: (acl) => acl.permission },
       { id: 'operation', label: 'Operation', width: 130, text: (acl) => acl.operation, sortBy: (acl) => acl.operation },
-      { id: 'type', label: 'On', width: 120, text: (acl) => acl.resourceType, sortBy: (acl) => acl.resourceType },
+      {
+        id: 'type',
+        label: 'Resource type',
+        width: 120,
+        text: (acl) => acl.resourceType,
+        sortBy: (acl) => acl.resourceType,
+      },
       {
         id: 'name',
         label: 'Name',
-        tip: 'A star at the end means a prefix',
+        tip: 'A trailing * indicates a prefix',
         width: 180,
         grow: true,
         text: (acl) => (acl.patternType === 'prefixed' ? `${acl.resourceName}*` : acl.resourceName),
@@ -176,7 +182,7 @@
             >{/snippet}
         </EmptyState>
       {:else if list.value}
-        <EmptyState title="No entry yet">
+        <EmptyState title="No entries yet">
           Only super users have access, unless allow.everyone.if.no.acl.found is true.
           {#snippet actions()}<Button look="primary" onclick={() => (open = true)}>Allow or deny…</Button>{/snippet}
         </EmptyState>

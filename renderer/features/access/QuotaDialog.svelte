@@ -73,13 +73,13 @@
       entity: { ...entity },
       values: Object.fromEntries(changed.map((key) => [key, values[key] ?? null])) as Record<QuotaKey, number | null>,
     });
-    notices.done(`The quota of ${quotaEntityText(entity)} applies from now on.`);
+    notices.done(`The quota for ${quotaEntityText(entity)} was saved.`);
     close();
     await onsaved();
   }
 </script>
 
-<Dialog bind:open title={quota === null ? 'Add a quota' : `Quota of ${quotaEntityText(quota.entity)}`} width={520}>
+<Dialog bind:open title={quota === null ? 'Add a quota' : `Quota for ${quotaEntityText(quota.entity)}`} width={520}>
   <DialogForm
     columns={2}
     onsubmit={save}

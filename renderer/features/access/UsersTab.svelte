@@ -35,7 +35,7 @@
 
   async function remove(user: string): Promise<void> {
     await cluster.bridge.request('access.deleteUser', { user });
-    notices.done(`User ${user} can’t log in any more.`);
+    notices.done(`User ${user} can no longer log in.`);
     userToDelete = null;
     await reload();
   }

@@ -9,22 +9,22 @@ export const quotaLabels: Readonly<
   producer_byte_rate: {
     label: 'Produce',
     unit: 'bytes/s',
-    tip: 'Bytes per second that it can send to each broker; above that, responses are delayed',
+    tip: 'Bytes per second that a client can send to each broker before it is throttled',
   },
   consumer_byte_rate: {
     label: 'Fetch',
     unit: 'bytes/s',
-    tip: 'Bytes per second that it can read from each broker; above that, responses are delayed',
+    tip: 'Bytes per second that a client can read from each broker before it is throttled',
   },
   request_percentage: {
     label: 'Requests',
     unit: '% of a thread',
-    tip: 'Time that each broker spends on its requests, in percent of one thread',
+    tip: 'Time that each broker spends on a client’s requests, as a percentage of one thread',
   },
   controller_mutation_rate: {
     label: 'Mutations',
     unit: 'partitions/s',
-    tip: 'Partitions per second that it can create or delete',
+    tip: 'Partitions per second that a client can create or delete',
   },
   connection_creation_rate: {
     label: 'Connections',

@@ -136,7 +136,7 @@
     >
       {@render replicas()}
       {#if longPauseMs !== null}
-        <span class="pause" data-tip="Longest time in the last half minute in which this broker was too busy to answer"
+        <span class="pause" data-tip="Longest time that this broker was too busy to respond in the last 30 seconds"
           ><StateGlyph shape="clock" tone="degraded" size={10} /><span class="visually-hidden">paused</span>
           {formatDuration(longPauseMs)}</span
         >

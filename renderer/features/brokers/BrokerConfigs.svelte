@@ -105,12 +105,12 @@
 <Toolbar label="Filter configs">
   <SearchBox value={router.query('q')} label="Filter configs" oninput={(q) => router.setQuery({ q })} />
   <Segmented
-    label="Which configs"
+    label="Configs shown"
     value={scope}
     onchange={(show) => router.setQuery({ show: show === 'all' ? null : show })}
     choices={[
       { value: 'all', label: 'All', count: formatCount(configs.length) },
-      { value: 'changed', label: 'Not default', count: formatCount(configs.filter(isChanged).length) },
+      { value: 'changed', label: 'Non-default', count: formatCount(configs.filter(isChanged).length) },
       {
         value: 'dynamic',
         label: 'Dynamic',
@@ -163,7 +163,7 @@
       <Field label="Value" hint={edited.kind}>
         {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value />{/snippet}
       </Field>
-      <Field label="For">
+      <Field label="Scope">
         {#snippet control(props)}
           <select {...props} bind:value={forAll}>
             <option value={false}>Broker {brokerId}</option>
@@ -172,7 +172,7 @@
         {/snippet}
       </Field>
       <section class="below">
-        <h3>{plural(edited.synonyms.length, 'value')}, the first applies</h3>
+        <h3>{plural(edited.synonyms.length, 'value')}, highest precedence first</h3>
         <ol>
           {#each edited.synonyms as synonym (`${synonym.name} ${synonym.source}`)}
             <li>

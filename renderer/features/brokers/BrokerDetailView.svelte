@@ -59,7 +59,7 @@
     <StateGlyph shape="triangle" tone="lost" /><span>{broker.problem}</span>
   </p>{/if}
 <Tabs
-  label="Views of the broker"
+  label="Broker views"
   current={tab}
   onchange={(id) => router.setQuery({ tab: id === 'metrics' ? null : id, q: null, show: null })}
   tabs={[
@@ -76,7 +76,8 @@
   {:else if tab === 'metrics'}<BrokerMetrics {brokerId} {elsewhere} />
   {:else if !isResponsive}
     <EmptyState title="Broker {broker.id} is not responding">
-      Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available while it runs.
+      Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available only while
+      it is running.
       {#snippet actions()}
         {#if elsewhere}<Button onclick={() => router.go('brokers')}>All brokers</Button>
         {:else if broker.process === 'paused'}<Button

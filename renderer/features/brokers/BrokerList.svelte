@@ -157,7 +157,7 @@
 <PageHead title="Brokers">
   {#snippet facts()}
     <span>{formatCount(up)} of {plural(rows.length, 'broker')} active</span>
-    <span data-tip="How far the broker with the most leaders is above its share; exact"
+    <span data-tip="How far the highest leader count exceeds an even share; exact"
       >leader skew {formatPercent(skew)}</span
     >
   {/snippet}
@@ -186,7 +186,7 @@
   tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
   columns={columns.filter(({ id }) => !external || !localOnlyColumns.has(id))}
 >
-  {#snippet empty()}<EmptyState title="No broker" />{/snippet}
+  {#snippet empty()}<EmptyState title="No brokers" />{/snippet}
 </DataTable>
 
 <style>

@@ -69,7 +69,7 @@
       },
       {
         id: 'lag',
-        label: 'Behind',
+        label: 'Lag',
         width: 120,
         align: 'end',
         tip: 'Records that the replica lacks, from DescribeLogDirs',
@@ -83,7 +83,7 @@
           >Its replicas are offline, and their contents are not reported. Free space on the disk or repair it, then
           restart the broker.</EmptyState
         >
-      {:else}<EmptyState title="No replica here yet">A broker gets replicas when topics are created.</EmptyState>{/if}
+      {:else}<EmptyState title="No replicas yet">A broker gets replicas when topics are created.</EmptyState>{/if}
     {/snippet}
   </DataTable>
 {/each}

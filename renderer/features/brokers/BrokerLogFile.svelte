@@ -67,7 +67,7 @@
     /\b(error|fatal|failed|exception)\b/i.test(line) ? 'bad' : /\b(warn|refused|lost)\b/i.test(line) ? 'warn' : '';
 </script>
 
-<Toolbar label="The log file">
+<Toolbar label="Log file options">
   <SearchBox value={filter} label="Filter lines" oninput={(value) => (filter = value)} />
   <Switch label="Follow" checked={follow} onchange={(on) => (follow = on)} />
   <span class="caption truncate mono">{path}</span>

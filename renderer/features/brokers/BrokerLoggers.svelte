@@ -27,7 +27,7 @@
   async function set(logger: LoggerView, level: LogLevel | null): Promise<void> {
     try {
       await cluster.bridge.request('broker.setLogLevel', { brokerId, logger: logger.name, level });
-      notices.done(`${logger.name} of broker ${brokerId} logs ${level ?? 'what the root logger does'} from now on.`);
+      notices.done(`${logger.name} of broker ${brokerId} now logs at ${level ?? 'the root logger’s level'}.`);
     } catch (error) {
       notices.refused(`The level of ${logger.name} could not be changed`, toRefusal(error));
     }
@@ -50,14 +50,14 @@
       size="small"
       look="quiet"
       aria-label="Reset {logger.name}"
-      tip="Back to the level of the root logger"
+      tip="Reset to the root logger’s level"
       onclick={() => void set(logger, null)}>Reset</Button
     >{/if}
 {/snippet}
 
 <Toolbar label="Loggers">
   <SearchBox value={router.query('q')} label="Filter loggers" oninput={(q) => router.setQuery({ q })} />
-  <span class="words">Levels apply at once and until the broker restarts.</span>
+  <span class="words">Changes apply immediately and last until the broker restarts.</span>
 </Toolbar>
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
 <DataTable

@@ -34,7 +34,7 @@
 
 <!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="charts" tabindex="0" role="region" aria-label="Metrics of the last five minutes">
+<div class="charts" tabindex="0" role="region" aria-label="Metrics for the last five minutes">
   <section>
     <h2>Records</h2>
     <TimeChart

@@ -34,7 +34,7 @@
       <StateGlyph shape="triangle" tone="lost" />
       <span role="status"
         >{change.isLeaving
-          ? `Broker ${change.brokerId} stays`
+          ? `Broker ${change.brokerId} was not removed`
           : `Broker ${change.brokerId} did not receive its replicas`}:
         {change.problem}</span
       >

@@ -59,13 +59,13 @@
     });
     for (const change of changes)
       await cluster.bridge.request('broker.alterConfig', { ...change, validateOnly: false });
-    notices.done(`The limits of listener ${listener} apply to new connections from now on.`);
+    notices.done(`The limits of listener ${listener} now apply to new connections.`);
     open = false;
     await onsaved();
   }
 </script>
 
-<Dialog bind:open title="Limits of one listener" width={480}>
+<Dialog bind:open title="Listener limits" width={480}>
   <DialogForm
     columns={2}
     onsubmit={save}
@@ -83,7 +83,7 @@
         {:else}<input {...props} type="text" spellcheck="false" bind:value={listener} />{/if}
       {/snippet}
     </Field>
-    <Field label="For">
+    <Field label="Scope">
       {#snippet control(props)}
         <select {...props} bind:value={forAll}>
           <option value={false}>Broker {brokerId}</option>

@@ -46,7 +46,7 @@
           ? 'moves'
           : 'move'} to the other brokers first; clients are not interrupted.
       </li>
-      <li>Then its process ends and its files are deleted.</li>
+      <li>Then the broker is stopped and its files are deleted.</li>
     </ul>
   </DialogForm>
 </Dialog>

@@ -20,13 +20,13 @@ test('lists only the effects of a broker loss that apply, most severe first', ()
   expect(describeBrokerLossImpact({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'This is the active controller, so another one is elected.',
     '1 partition without a leader: no other replica is in sync.',
-    '1,200 partitions get another leader.',
+    '1,200 partitions get a new leader.',
   ]);
 });
 
 test('uses the singular for counts of one', () => {
   expect(describeBrokerLossImpact({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
-    '1 partition gets another leader.',
+    '1 partition gets a new leader.',
     '1 record not replicated yet: those written with acks=1 would be lost.',
     '1 group needs a new coordinator.',
   ]);

@@ -16,7 +16,7 @@ export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly str
       `${plural(mayBeLeaderless, 'partition')} without an in-sync replica: offline unless another can be elected.`,
     writesRefused > 0 && `${plural(writesRefused, 'partition')} on which writes with acks=all fail.`,
     groupsStopped > 0 && `${plural(groupsStopped, 'group stops', 'groups stop')}.`,
-    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
+    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} a new leader.`,
     shrunk > 0 && `${plural(shrunk, 'partition loses', 'partitions lose')} an in-sync replica.`,
     uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those written with acks=1 would be lost.`,
     groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,

@@ -41,7 +41,7 @@ const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> 
  */
 export function brokerLossImpactLines(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId);
-  return radius === null ? [] : ['Without it:', ...describeBrokerLossImpact(radius)];
+  return radius === null ? [] : ['Impact if it goes down:', ...describeBrokerLossImpact(radius)];
 }
 
 export function buildBrokerMenu(

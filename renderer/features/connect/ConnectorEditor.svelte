@@ -74,7 +74,7 @@
     if (nameProblem !== null) return `Correct the name: ${nameProblem}.`;
     if (isChecked && invalid.length > 0)
       return `Missing or invalid: ${formatList(invalid.map((field) => field.name))}.`;
-    return existing !== null && changeCount === 0 ? 'Nothing is changed.' : null;
+    return existing !== null && changeCount === 0 ? 'No changes.' : null;
   });
   const status = $derived.by(() => {
     if (saveBlockedReason !== null) return saveBlockedReason;

@@ -24,11 +24,11 @@
 </script>
 
 <div class="compare">
-  <h2>What differs</h2>
+  <h2>Differences</h2>
   <table>
     <thead>
       <tr
-        ><th scope="col">Figure</th><th scope="col" class="end">This run</th><th scope="col" class="end">The other</th
+        ><th scope="col">Metric</th><th scope="col" class="end">This run</th><th scope="col" class="end">Other run</th
         ></tr
       >
     </thead>
@@ -39,7 +39,7 @@
           ></tr
         >
       {:else}
-        <tr><td colspan="3">All figures are the same.</td></tr>
+        <tr><td colspan="3">All metrics are the same.</td></tr>
       {/each}
     </tbody>
   </table>

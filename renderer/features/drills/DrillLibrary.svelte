@@ -191,7 +191,7 @@
       <h2>Your files</h2>
       {#each foundOwn as each (each)}
         {@const summary = drafts.get(each)?.summary}
-        {@render entry(each, summary?.title ?? each, summary ? drillPreviewText(summary) : 'Not a drill yet')}
+        {@render entry(each, summary?.title ?? each, summary ? drillPreviewText(summary) : 'Not a valid drill')}
       {/each}
     {/if}
     {#each levels as level (level)}
@@ -216,7 +216,7 @@
         <div>
           <h2>{drill?.title ?? name}</h2>
           <p class="tags">
-            {#if drill}{[plural(drill.brokers, 'broker'), ...drill.tags].join(' · ')}{:else}Not a drill yet{/if}
+            {#if drill}{[plural(drill.brokers, 'broker'), ...drill.tags].join(' · ')}{:else}Not a valid drill{/if}
             {#if lastRun}· <a href={router.href('drills', ['runs', lastRun.runId])}>last run</a>{/if}
           </p>
         </div>
@@ -306,12 +306,12 @@
         </details>
         <p class="note">
           {#if drill.programs.length > 0}
-            It runs on a cluster of its own, and starts a program on this computer: <code
+            The drill runs on a separate cluster and starts a program on this computer: <code
               >{drill.programs.join(', ')}</code
             >
           {:else}
-            It runs on this cluster, with topics of its own (drill-…), and ends its faults afterwards. Other clients are
-            affected, too.
+            The drill runs on this cluster, uses its own topics (drill-…) and heals its faults afterwards. Other clients
+            are affected, too.
           {/if}
           {#if model.current.facts.profile === 'laptop'}
             Timeouts are short here (profile laptop): what takes a second can take ten with Kafka’s defaults.
@@ -330,7 +330,7 @@
 </Dialog>
 
 <SplitPane
-  label="Width of the drill"
+  label="Drill panel width"
   bind:size={detailWidth}
   least={420}
   leastFirst={320}

@@ -18,9 +18,9 @@
     Acknowledged: 'Records that were acknowledged to the producer',
     Failed: 'Records that the producer reported as failed',
     Lost: 'Acknowledged, and missing when the logs were read back',
-    Duplicated: 'Further copies of a record in the log',
+    Duplicated: 'Additional copies of a record in the log',
     Reordered: 'Records stored after a record that was sent later',
-    'Longest wait': 'Longest time in which records of a partition waited for a response or failed, after the fault',
+    'Longest wait': 'Longest time that a partition’s records waited for a response or failed, after the fault',
     p99: 'From send to acknowledgement, 99th percentile',
   };
   const groupHeads = {
@@ -28,17 +28,17 @@
     'Read again': 'Records that the group had already received',
     'Highest lag': 'Records that the group had not read yet, after the fault',
     'Drained in': 'Time from the peak lag until almost no lag was left',
-    'Backlog unread for': 'Longest time in which a partition had new records and the group read none of it',
-    Rebalances: 'After the first disturbance',
-    Moved: 'Partitions that went to another member',
-    'Unassigned for': 'Longest time in which a partition had no member',
+    'Backlog unread for': 'Longest time that a partition had new records and the group read none of it',
+    Rebalances: 'Rebalances after the first disruption',
+    Moved: 'Partitions that moved to another member',
+    'Unassigned for': 'Longest time that a partition had no member',
   };
   const copierHeads = {
     Copies: 'Records in its output, read with read_committed',
-    'Not copied': 'Records of its input without a copy',
-    'Extra copies': 'Further copies of the same record',
+    'Not copied': 'Input records that are missing from the output',
+    'Extra copies': 'Additional copies of the same record',
     'Processed again': 'Records whose side effect outside Kafka happened more than once',
-    Fenced: 'Processes that were refused because another one had taken over',
+    Fenced: 'Processes that were fenced because another one had taken over',
   };
   const electionHeads = {
     Epoch: 'Leader epoch, or the quorum epoch for a controller election',
@@ -46,7 +46,7 @@
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
     Clients: 'Until a producer got its first response from the new leader',
-    Refused: 'The new leader refused writes: too few replicas were in sync',
+    Refused: 'The new leader rejected writes: too few replicas were in sync',
     Total: 'From the fault to the first acknowledgement',
   };
 
@@ -119,7 +119,7 @@
   {/if}
 
   {#if copiers.length > 0}
-    <h2>Programs that copy</h2>
+    <h2>Copy programs</h2>
     <table>
       <thead>
         <tr><th scope="col">Program</th>{@render heads(copierHeads)}</tr>
@@ -140,7 +140,7 @@
   {/if}
 
   {#if verdict.elections.length > 0}
-    <h2>Elections: where the time went</h2>
+    <h2>Election timing</h2>
     <table>
       <thead>
         <tr>

@@ -56,8 +56,10 @@
   <div class="left"><StepList steps={run.steps} /></div>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="right" tabindex="0" role="region" aria-label="The run">
-    {#if run.isOnOwnCluster}<p class="elsewhere">It runs on a cluster of its own, which is removed afterwards.</p>{/if}
+  <div class="right" tabindex="0" role="region" aria-label="Current run">
+    {#if run.isOnOwnCluster}<p class="elsewhere">
+        The drill is running on a separate cluster, which is removed afterwards.
+      </p>{/if}
     <DrillStage {run} cluster={shown} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
     <Lanes {lanes} toMs={axisLengthMs(run.elapsedMs)} atMs={null} />
     <RunCharts samples={run.samples} toMs={axisLengthMs(run.elapsedMs)} />

@@ -94,7 +94,7 @@
   {:else if run.state === 'preparing'}Creating the topics and starting the clients.
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
-  {:else if diagnosis === undefined}You noticed something. Look around on all screens: what is the cause?
+  {:else if diagnosis === undefined}You reported a problem. Use any screen to find the cause.
   {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
     whether it is right.{/if}
 </Narrator>
@@ -126,11 +126,11 @@
         disabled={isBusy || repairing}
         onchoose={repair}
       />
-      <p class="note">You fix topics, quotas, transactions and brokers yourself, on their screens.</p>
+      <p class="note">Fix topics, quotas, transactions and brokers yourself on their screens.</p>
     </section>
     {#if log.length > 0}
-      <section aria-label="What you did">
-        <h2>What you did</h2>
+      <section aria-label="Your actions">
+        <h2>Your actions</h2>
         <ol>
           {#each log as { atMs, text }, index (index)}<li><b>{formatDuration(atMs)}</b><span>{text}</span></li>{/each}
         </ol>
@@ -139,10 +139,10 @@
   </div>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="clients" tabindex="0" role="region" aria-label="The clients">
+  <div class="clients" tabindex="0" role="region" aria-label="Client activity">
     <RunCharts {...charts} />
-    <section aria-label="What the clients log">
-      <PanelHead title="What the clients log" meta="newest first" />
+    <section aria-label="Client log">
+      <PanelHead title="Client log" meta="newest first" />
       {#if clientLogLines.length === 0}<EmptyState title="Nothing yet"
           >Errors, retries and rebalances of the clients.</EmptyState
         >

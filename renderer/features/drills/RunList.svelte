@@ -17,14 +17,14 @@
     { id: 'state', label: 'Outcome', width: 130, cell: outcome, sortBy: (run) => run.state },
     {
       id: 'when',
-      label: 'When',
+      label: 'Time',
       width: 170,
       text: (run) => formatDateTimeSeconds(run.startedWallMs),
       sortBy: (run) => run.startedWallMs,
     },
     {
       id: 'took',
-      label: 'Took',
+      label: 'Duration',
       width: 80,
       align: 'end',
       text: (run) => `${(run.elapsedMs / 1000).toFixed(1)} s`,

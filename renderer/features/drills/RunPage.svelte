@@ -157,9 +157,7 @@
       </select>
     </label>
     <Button tip="The whole run in machine-readable form" onclick={() => void report('json')}>JSON</Button>
-    <Button tip="One HTML file to keep or send: it opens without Highwater" onclick={() => void report('html')}
-      >Report</Button
-    >
+    <Button tip="A single HTML file that opens without Highwater" onclick={() => void report('html')}>Report</Button>
   {/snippet}
 </PageHead>
 
@@ -170,7 +168,7 @@
     {isMain}
     shows={(kind) => (kind === mainChart) === isMain}
     other={other?.samples ?? null}
-    otherName="the other"
+    otherName="other run"
     {...shown}
     {atMs}
     onseek={seek}
@@ -185,7 +183,7 @@
     <Replay bind:this={replay} {run} {atMs} onseek={seek}>
       {#if awaitedElection !== null && Math.abs(awaitedElection.decidedAtMs - atMs) > 1}
         <Button size="small" onclick={() => seek(awaitedElection.decidedAtMs)}
-          >To the election that {awaitedElection.of} waited for</Button
+          >Go to the election that {awaitedElection.of} waited for</Button
         >
       {/if}
       <IconButton label="Zoom in" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}
@@ -195,8 +193,8 @@
         ><ZoomOut size={16} /></IconButton
       >
       <IconButton
-        label="The whole run"
-        tip="The whole run (0)"
+        label="Zoom to fit"
+        tip="Zoom to fit (0)"
         disabled={showsWholeRun}
         onclick={() => setTimeWindow({ fromMs: 0, toMs: lengthMs })}><Maximize size={14} /></IconButton
       >

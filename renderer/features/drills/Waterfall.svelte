@@ -41,7 +41,7 @@
             <th scope="col" class="end">Errors</th>
             <th scope="col" class="end">Metadata</th>
             <th scope="col" class="wide">From the fault to the next acknowledgement</th>
-            <th scope="col" class="end">Took</th>
+            <th scope="col" class="end">Duration</th>
             <th scope="col">Waited for</th>
           </tr>
         </thead>
@@ -57,7 +57,7 @@
                 ></td
               >
               <td class="end">{outage.errors}</td>
-              <td class="end" data-tip="Metadata responses received meanwhile; {outage.leaderText}"
+              <td class="end" data-tip="Metadata responses received during the outage; {outage.leaderText}"
                 >{outage.refreshes}</td
               >
               <td class="wide">

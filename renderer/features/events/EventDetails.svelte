@@ -22,7 +22,7 @@
   );
 </script>
 
-<aside class="details" aria-label="Chosen event">
+<aside class="details" aria-label="Selected event">
   <header>
     <span class="caption mono">{first.id}{burst.events.length > 1 ? ` … ${burst.events.at(-1)?.id ?? ''}` : ''}</span>
     <time class="caption">{formatTimestamp(first.wallMs)}</time>
@@ -30,7 +30,7 @@
   </header>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <ul tabindex="0" aria-label="Sentences">
+  <ul tabindex="0" aria-label="Descriptions">
     {#each burst.events.slice(0, sentencesShownMax) as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
     {#if burst.events.length > sentencesShownMax}<li class="caption">
         The first {sentencesShownMax} of {formatCount(burst.events.length)}.
@@ -42,9 +42,9 @@
         <CornerLeftUp size={14} /><span class="truncate">Because: {describeJournalEvent(cause)}</span>
       </button>
     {:else if first.cause !== null}
-      <span class="caption">Because of {first.cause}</span>
+      <span class="caption">Caused by {first.cause}</span>
     {:else if first.source === 'observer'}
-      <span class="caption">Detected between two polls. Kafka does not tell clients the cause.</span>
+      <span class="caption">Detected between two polls. Kafka does not report the cause to clients.</span>
     {:else}
       <span class="caption">No recorded cause.</span>
     {/if}

@@ -34,7 +34,7 @@
   );
 </script>
 
-<aside aria-label="Chosen event">
+<aside aria-label="Selected event">
   <PanelHead title={eventStyleOf(event.entry).label}>
     {#snippet facts()}<span class="caption mono truncate">id {event.id}</span>{/snippet}
     {#snippet actions()}
@@ -47,10 +47,10 @@
   <div class="body" tabindex="0" role="region" aria-label="Event details">
     <p class="sentence">{describeJournalEvent(event)}</p>
     <section>
-      <h3>Why</h3>
+      <h3>Cause</h3>
       {#if chain.length === 1}
         <p class="caption">
-          {event.cause === null ? 'No recorded cause.' : `Because of ${event.cause}`}
+          {event.cause === null ? 'No recorded cause.' : `Caused by ${event.cause}`}
         </p>
       {:else}
         <ol>
@@ -64,13 +64,13 @@
               </button>
             </li>
           {/each}
-          {#if first.cause !== null}<li class="caption">Because of {first.cause}</li>{/if}
+          {#if first.cause !== null}<li class="caption">Caused by {first.cause}</li>{/if}
         </ol>
       {/if}
     </section>
     {#if effects.length > 0}
       <section>
-        <h3>What followed</h3>
+        <h3>Effects</h3>
         <ol>
           {#each effects.slice(0, effectsMax) as effect (effect.id)}
             <li>

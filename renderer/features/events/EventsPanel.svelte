@@ -189,7 +189,7 @@
               {#if burst.events.length > 1}<span class="times">×{burst.events.length}</span>{/if}
               <span class="source">{eventSubjectText(burst.events)}</span>
               <span class="gap"></span>
-              {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Since the fault before it (exact)"
+              {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)"
                   >+{formatDuration(burst.sinceFaultMs)}</span
                 >{/if}
               <time datetime={new Date(event.wallMs).toISOString()}>{formatTimestamp(event.wallMs)}</time>
@@ -200,7 +200,7 @@
       {/each}
     </div>
     {#if bursts.length === 0}
-      <p class="empty">{allShown ? 'Nothing has happened yet.' : 'No event of the chosen kinds.'}</p>
+      <p class="empty">{allShown ? 'Nothing has happened yet.' : 'No events of the selected kinds.'}</p>
     {/if}
   </div>
   {#if selected}<EventDetails burst={selected} />{/if}

@@ -32,7 +32,7 @@ function summarizeBurst(events: EventBurst['events']): string {
     case 'replica.leading':
       return `Now leads ${partitions}.`;
     case 'replica.following':
-      return `Now follows for ${partitions}.`;
+      return `Now a follower for ${partitions}.`;
     case 'log.recovered':
       return `${plural(events.length, 'log')} recovered.`;
     case 'coordinator.loaded':
@@ -63,11 +63,11 @@ function summarizeOtherBurst(events: EventBurst['events']): string {
       );
       const wanted = first.preVote ? 'pre-vote' : 'vote';
       return requestedVoters.length === 1
-        ? `Node ${first.from} asks node ${requestedVoters[0] ?? ''} for its ${wanted} in epoch ${first.epoch}.`
-        : `Node ${first.from} asks nodes ${formatList(requestedVoters)} for their ${wanted}s in epoch ${first.epoch}.`;
+        ? `Node ${first.from} requested a ${wanted} from node ${requestedVoters[0] ?? ''} in epoch ${first.epoch}.`
+        : `Node ${first.from} requested ${wanted}s from nodes ${formatList(requestedVoters)} in epoch ${first.epoch}.`;
     }
     case 'quorum.voteAnswered':
-      return `Node ${first.voter} refuses node ${first.candidate} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
+      return `Node ${first.voter} rejected node ${first.candidate} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
     case 'client.error':
       return `The ${first.client} got ${first.error} ${formatCount(events.length)} times: ${first.detail}`;
     default:

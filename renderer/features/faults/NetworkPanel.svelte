@@ -148,7 +148,7 @@
       </Menu>
       <Button size="small" disabled={changed.length === 0} onclick={() => (draft = new Map())}>Discard</Button>
       <Button size="small" look="primary" disabled={changed.length === 0} onclick={() => void apply()}>Apply</Button>
-      <CloseButton label="Close the network" onclick={() => router.setQuery({ network: null })} />
+      <CloseButton label="Close the network panel" onclick={() => router.setQuery({ network: null })} />
     {/snippet}
   </PanelHead>
   <div class="body">
@@ -162,7 +162,7 @@
         onmend={() => change(() => faultFreeLink)}
       />
     </div>
-    <div class="editor" role="group" aria-label="Chosen links">
+    <div class="editor" role="group" aria-label="Selected links">
       <div class="verbs">
         <Button size="small" tip="Space" disabled={chosen.length === 0} onclick={toggle}
           >{first.isCut ? 'Reconnect' : 'Cut'}</Button
@@ -174,7 +174,7 @@
       </div>
       <Button
         size="small"
-        tip={chosen.length === 1 ? undefined : 'Choose one link'}
+        tip={chosen.length === 1 ? undefined : 'Select one link'}
         disabled={chosen.length !== 1}
         onclick={holdMessage}>Hold a message on it…</Button
       >

@@ -58,7 +58,7 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
       ? [
           {
             label: 'Bridge',
-            hint: `only broker ${middle} reaches everybody`,
+            hint: `only broker ${middle} reaches all the others`,
             draft: draftOf(
               without(middle).map((id): Sides => [[id], without(middle, id)]),
               cut,

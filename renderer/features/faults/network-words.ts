@@ -32,7 +32,7 @@ export function describeNetworkPrediction(prediction: NetworkPrediction): readon
       `${plural(belowMinInSync, 'partition')} below min.insync.replicas: acks=all writes are rejected.`,
     fenced.length > 0 &&
       `The controller gets no heartbeats from ${formatList(fenced.map((id) => `broker ${id}`))}: fenced when the session ends.`,
-    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
+    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} a new leader.`,
     unreachable > 0 &&
       `${plural(unreachable, 'partition')} with a leader that clients can’t reach: no election follows, and writes fail.`,
     addedMs > 0 && `acks=all takes up to ${formatDuration(addedMs)} longer.`,

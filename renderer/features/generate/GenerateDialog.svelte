@@ -119,7 +119,7 @@
         <span class="label">Template</span>
         <CodeEditor bind:text={form.template} language="text" label="Template" height={170} />
         <span class="quiet"
-          >A name in braces is filled with a value like a field of that name: {'{{email}}'}, {'{{city}}'}. Also
+          >A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also
           {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the message’s key.</span
         >
       </div>

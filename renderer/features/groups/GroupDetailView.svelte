@@ -139,9 +139,7 @@
     {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
     <span>{plural(group.members.length, 'member')}</span>
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
-    {#if drain !== unknown}<span data-tip="Lag divided by the surplus of consumption over production; estimated"
-        >{drain}</span
-      >{/if}
+    {#if drain !== unknown}<span data-tip="Lag divided by (consume rate − produce rate); estimated">{drain}</span>{/if}
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
@@ -160,7 +158,7 @@
   {/snippet}
 </PageHead>
 <Tabs
-  label="Views of the group"
+  label="Group views"
   current={tab}
   onchange={(id) => router.setQuery({ tab: id === 'lag' ? null : id })}
   tabs={[
@@ -188,18 +186,19 @@
   >
     <ul class="consequences">
       {#if commitsNothing}
-        <li>What its members have acknowledged is forgotten. This can’t be undone.</li>
-        <li>A member that joins again starts where <span class="mono">share.auto.offset.reset</span> says.</li>
+        <li>The acknowledgements of its members are deleted. This can’t be undone.</li>
+        <li>A member that rejoins starts according to <span class="mono">share.auto.offset.reset</span>.</li>
       {:else}
         <li>
           {plural(deletionImpact.partitions, 'committed offset')}
-          {deletionImpact.partitions === 1 ? 'goes' : 'go'}{deletion?.topic ? `; those of other topics stay` : ''}.
-          “Undo” puts {deletionImpact.partitions === 1 ? 'it' : 'them'} back while no consumer has joined.
+          will be deleted{deletion?.topic ? `; offsets for other topics are kept` : ''}. “Undo” restores {deletionImpact.partitions ===
+          1
+            ? 'it'
+            : 'them'} as long as no consumer has joined.
         </li>
         <li>
-          A consumer that joins again starts where its <span class="mono">auto.offset.reset</span> says: earliest reads
-          {deletionImpact.again === null ? 'whatever the log holds' : plural(deletionImpact.again, 'offset')} again, latest
-          skips
+          A consumer that rejoins starts according to its <span class="mono">auto.offset.reset</span>: earliest reads
+          {deletionImpact.again === null ? 'the whole log' : plural(deletionImpact.again, 'offset')} again, latest skips
           {deletionImpact.skipped === null ? 'the backlog' : formatCount(deletionImpact.skipped)}.
         </li>
       {/if}

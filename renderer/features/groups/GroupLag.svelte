@@ -91,7 +91,7 @@
 <GroupLagSummary {group} times={lagTimes} failure={feed.refusal?.message ?? null} />
 <div class="charts">
   <TimeChart
-    label="Lag of the last five minutes"
+    label="Lag over the last five minutes"
     {times}
     {spanMs}
     {everyMs}

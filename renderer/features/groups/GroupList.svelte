@@ -143,7 +143,7 @@
       label: 'Consumed /s',
       width: 100,
       align: 'end',
-      tip: 'Growth of the committed offsets from commit to commit; sampled',
+      tip: 'Rate at which the committed offsets advance; sampled',
       text: (group) => perSecond(sampleOf(group)?.consumedPerSecond),
       sortBy: (group) => sampleOf(group)?.consumedPerSecond ?? null,
     },
@@ -153,7 +153,7 @@
       hideable: true,
       width: 100,
       align: 'end',
-      tip: 'Growth of the logs that it reads, over 5 s; sampled',
+      tip: 'Write rate of the partitions that the group reads, over 5 s; sampled',
       text: (group) => perSecond(sampleOf(group)?.producedPerSecond),
       sortBy: (group) => sampleOf(group)?.producedPerSecond ?? null,
     },
@@ -162,7 +162,7 @@
       label: 'Time to drain',
       width: 120,
       align: 'end',
-      tip: 'Lag right after a commit, divided by the surplus of consumption over production; estimated',
+      tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
       text: (group) => timeToDrainText(sampleOf(group), group.members.length),
       sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
     },
@@ -187,7 +187,7 @@
 >
   {#snippet empty()}
     {#if model.current.groups.length === 0}
-      <EmptyState title="No consumer group yet">
+      <EmptyState title="No consumer groups yet">
         Groups appear when a consumer with a <span class="mono">group.id</span> joins or commits{model.current.facts
           .external === null
           ? ''

@@ -38,7 +38,7 @@
 
 <SplitPane
   direction="below"
-  label="Height of the picture"
+  label="Timeline height"
   bind:size={pictureHeight}
   least={220}
   leastFirst={120}
@@ -57,7 +57,7 @@
         { id: 'time', label: 'Started', width: 118, text: (row) => formatTimestamp(row.wallMs) },
         {
           id: 'took',
-          label: 'Took',
+          label: 'Duration',
           width: 80,
           align: 'end',
           tip: 'From the first trigger until stable; exact, from the coordinator',
@@ -114,7 +114,7 @@
             For external clusters the events show joins and leaves between two polls.
           </NeedsLocal>
         {:else}
-          <EmptyState title="No rebalance in the journal">Start or stop a member of the group to see one.</EmptyState>
+          <EmptyState title="No rebalances in the journal">Start or stop a member of the group to see one.</EmptyState>
         {/if}
       {/snippet}
     </DataTable>

@@ -80,7 +80,7 @@
           {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
               class="mark removed"
               style:left="{axis.percentOf(lane.removed.atMs)}%"
-              data-tip="{lane.name} is out, {since(lane.removed.atMs)}: {lane.removed.reason}">out</span
+              data-tip="{lane.name} was removed, {since(lane.removed.atMs)}: {lane.removed.reason}">out</span
             >{/if}
         </span>
       </li>

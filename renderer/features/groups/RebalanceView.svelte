@@ -43,8 +43,8 @@
     {#snippet facts()}
       {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
       <p class="truncate" data-tip={rebalance.reason}>
-        {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} given
-          up for the next round{/if}{#if longest !== null}; unassigned for up to <b>{formatDuration(longest)}</b>{/if}.
+        {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} revoked
+          for the next round{/if}{#if longest !== null}; unassigned for up to <b>{formatDuration(longest)}</b>{/if}.
         {kind?.sentence ?? ''}
       </p>
     {/snippet}
@@ -86,13 +86,13 @@
         label: 'Unassigned for',
         width: 120,
         align: 'end',
-        tip: 'From when the old owner gave it up until the new one received it; exact, the coordinator’s clock',
+        tip: 'Time from revocation to assignment to the new owner; exact, the coordinator’s clock',
         text: gapText,
         sortBy: gapOf,
       },
     ] satisfies Column<PartitionMove>[]}
   >
-    {#snippet empty()}<EmptyState title="No partition moved">Every member kept what it had.</EmptyState>{/snippet}
+    {#snippet empty()}<EmptyState title="No partition moved">Every member kept its partitions.</EmptyState>{/snippet}
   </DataTable>
 </section>
 

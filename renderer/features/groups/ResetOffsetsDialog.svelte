@@ -27,7 +27,7 @@
     earliest: 'Earliest: read everything again',
     latest: 'Latest: skip the backlog',
     shift: 'Shift by a number of records',
-    offset: 'One offset',
+    offset: 'Specific offset',
     timestamp: 'A point in time',
     duration: 'Duration before now',
   };
@@ -136,7 +136,7 @@
     disabled={!isPreviewed || plan.value?.blocked !== null || plan.value.rows.length === 0}
     bind:refusal={plan.refusal}
   >
-    <Field label="Go to">
+    <Field label="Position">
       {#snippet control(props)}
         <select {...props} bind:value={to}>
           {#each choices as choice (choice)}<option value={choice}>{names[choice]}</option>{/each}
@@ -144,7 +144,7 @@
       {/snippet}
     </Field>
     {#if to === 'shift'}
-      <NumberField label="Records" hint="negative: back" required bind:value={amount} />
+      <NumberField label="Records" hint="negative to rewind" required bind:value={amount} />
     {:else if to === 'offset'}
       <NumberField label="Offset" min={0} required bind:value={offset} />
     {:else if to === 'timestamp'}
@@ -157,7 +157,7 @@
     <Field label="Topic">
       {#snippet control(props)}
         <select {...props} bind:value={topic}>
-          <option value="">All that the group has read</option>
+          <option value="">All consumed topics</option>
           {#each topics as each (each)}<option value={each}>{each}</option>{/each}
         </select>
       {/snippet}
@@ -167,7 +167,7 @@
     </Field>
     <div class="preview wide">
       <DataTable
-        label="What the reset does"
+        label="Reset preview"
         rows={input === null ? [] : rows}
         keyOf={nameOf}
         columns={[

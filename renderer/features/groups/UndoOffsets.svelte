@@ -43,7 +43,7 @@
     {size}
     disabled={isUndoing || change.problem !== null}
     tip={change.problem ??
-      `Puts the offsets of ${plural(change.partitions, 'partition')} back to where they were at ${formatTime(change.wallMs)}`}
+      `Restores the offsets of ${plural(change.partitions, 'partition')} to their values at ${formatTime(change.wallMs)}`}
     onclick={({ currentTarget }) => void undo(change, currentTarget)}>Undo {change.kind}</Button
   >
 {/if}

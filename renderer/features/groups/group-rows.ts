@@ -27,7 +27,7 @@ export function groupStatusStyle(state: string): StatusStyle {
       word: 'Reconciling',
       shape: 'half',
       tone: 'degraded',
-      meaning: 'Members move to the target assignment one by one.',
+      meaning: 'Members are moving to the target assignment one by one.',
     },
     empty: { word: 'Empty', shape: 'ring', tone: 'muted', meaning: 'No members; the offsets are kept.' },
     dead: { word: 'Dead', shape: 'cross', tone: 'muted', meaning: 'No members and no offsets.' },
@@ -43,9 +43,9 @@ export function groupTypeBadge(protocolType: string): { readonly word: string; r
   const meanings: Readonly<Record<string, string>> = {
     share:
       'A share group (KIP-932): its members share the records of a partition. Its lag counts the records that are not finished yet.',
-    streams: 'A streams group (KIP-1071): the coordinator hands out tasks of a topology.',
+    streams: 'A streams group (KIP-1071): the coordinator assigns the tasks of a topology.',
   };
-  return { word: protocolType, meaning: meanings[protocolType] ?? `Its clients speak the ${protocolType} protocol.` };
+  return { word: protocolType, meaning: meanings[protocolType] ?? `Its clients use the ${protocolType} protocol.` };
 }
 
 /** Formats a group's lag, as a lower bound such as `≥ 1,200` if the lag of some partitions is unknown. */

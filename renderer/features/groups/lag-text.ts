@@ -31,7 +31,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
     word: 'Catching up',
     shape: 'half',
     tone: 'accent',
-    meaning: 'The lag shrinks from commit to commit.',
+    meaning: 'The lag is shrinking with each commit.',
   },
   'caught-up': {
     word: 'Caught up',
@@ -41,7 +41,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
   },
 };
 
-export const unknownLagStatusTooltip = 'Not known: the lag is incomplete, or too few commits have been observed.';
+export const unknownLagStatusTooltip = 'Unknown: the lag is incomplete, or too few commits have been observed.';
 
 export function lagStatusSortRank(status: GroupStatus | null = null): number | null {
   return status === null ? null : Object.keys(lagStatusStyles).indexOf(status);

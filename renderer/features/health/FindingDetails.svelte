@@ -44,7 +44,7 @@
           size="small"
           onclick={() => router.go('health', [], { tab: 'what-if', without: formatOutageTargetsParameter(targets) })}
         >
-          Show what stops without {formatList(targets.map(targetName))}
+          Show the impact of losing {formatList(targets.map(targetName))}
         </Button>
         <RehearseButton subject={{ findingId: finding.id }} />
       </div>

@@ -23,7 +23,7 @@
           <p><strong>{what}:</strong> {reason}</p>
           {#if subjects.length > 0}
             <p class="more">
-              Concerns {subjects.slice(0, shownSubjectsMax).join(', ')}{subjects.length > shownSubjectsMax
+              Affects {subjects.slice(0, shownSubjectsMax).join(', ')}{subjects.length > shownSubjectsMax
                 ? ` and ${formatCount(subjects.length - shownSubjectsMax)} more`
                 : ''}.
             </p>

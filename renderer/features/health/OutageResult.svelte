@@ -42,7 +42,7 @@
       tile('Groups stopped', 'groupsStopped', mayMissGroups),
       quorumLost === null
         ? { label: 'Quorum', value: 'Unknown', tone: 'degraded' }
-        : { label: 'Quorum', value: quorumLost ? 'Lost' : 'Holds', tone: quorumLost ? 'lost' : undefined },
+        : { label: 'Quorum', value: quorumLost ? 'Lost' : 'Available', tone: quorumLost ? 'lost' : undefined },
     ];
   });
 </script>

@@ -30,7 +30,7 @@
     id,
     label,
     width,
-    tip: `${tip}, not counting those that already do`,
+    tip: `${tip}, excluding those already affected`,
     align: 'end',
     text: (row) => formatCount(row[id]),
     sortBy: (row) => row[id],

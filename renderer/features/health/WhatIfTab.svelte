@@ -38,7 +38,7 @@
 </script>
 
 <TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleOutageTarget(targets, target))} />
-<SplitPane bind:size={resultWidth} least={360} leastFirst={360} label="Width of the prediction">
+<SplitPane bind:size={resultWidth} least={360} leastFirst={360} label="Prediction panel width">
   {#snippet first()}
     <RestartTable
       {rows}

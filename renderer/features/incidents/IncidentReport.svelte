@@ -16,7 +16,7 @@
   const lesson = $derived(incidentLessonText(report));
 </script>
 
-<section aria-label="The incident">
+<section aria-label="Incident summary">
   <Tiles label="Time since the failure" tiles={buildIncidentFigures(report)} />
   <div class="told">
     <div>
@@ -28,7 +28,7 @@
       <p class="why"><b>Fix</b> {report.cure}</p>
     </div>
     <div>
-      <h2>Signs of the cause</h2>
+      <h2>Symptoms</h2>
       <ul>
         {#each report.signals as signal (signal.sees)}
           <li>

@@ -38,11 +38,11 @@
 </script>
 
 <section aria-label="On call">
-  <h2>Something breaks, and you find out what</h2>
+  <h2>Diagnose and fix an unknown failure</h2>
   <p>
     You have what you would have on a real night shift: failing clients and the screens of this app. Report the problem,
-    find the cause, fix it. Then you see the cause, how long each part took, what was lost, and which signs would have
-    helped.
+    find the cause, fix it. Then you see the cause, how long each part took, what was lost, and which symptoms pointed
+    to the cause.
   </p>
   <div class="choices">
     <Segmented
@@ -66,7 +66,7 @@
   {#if refusal}<RefusalBox {refusal} />{/if}
   {#if busy}<p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
   <p class="note">
-    It runs on this cluster, with topics and clients of its own (drill-…). Other clients are affected, too.
+    The incident runs on this cluster with its own topics and clients (drill-…). Other clients are affected, too.
   </p>
 </section>
 

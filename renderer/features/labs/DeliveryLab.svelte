@@ -158,7 +158,7 @@
           {/each}
         </tr>
       </thead>
-      {@render rows(producerVariants, 'Producers: four at once into one partition')}
+      {@render rows(producerVariants, 'Producers: four writing to one partition at once')}
       {@render rows(consumerVariants, 'Consumers: read a record, write a copy, commit the offset')}
     </table>
   </div>
@@ -175,18 +175,18 @@
 
 <LabFrame
   current="delivery"
-  about="the same records and the same fault for all; the faults are real and affect other clients, too"
+  about="every client gets the same records and the same fault; the faults are real and affect other clients, too"
   {actions}
 >
   {#if refusal}<RefusalBox {refusal} />{/if}
   <p class="said" role="status">
     {#if running}<b>{runStateLabels[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b> {running.narration}
-    {:else if cell[0] === ''}Run a fault, then choose a cell to see its records.
+    {:else if cell[0] === ''}Run a fault, then select a cell to see its records.
     {:else}{chosenFault?.story ?? ''}{/if}
   </p>
   <SplitPane
     direction="below"
-    label="Height of the records"
+    label="Records panel height"
     bind:size={panelHeight}
     leastFirst={200}
     first={matrix}

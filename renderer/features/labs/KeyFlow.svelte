@@ -136,7 +136,7 @@
         <span class="note"
           >{#if block.lag !== null}lag {formatCount(block.lag)}{:else if busyShare > 1}{formatRate(
               block.perSecond * (1 - 1 / busyShare),
-            )}/s too many{:else}keeps up{/if}</span
+            )}/s overload{:else}keeping up{/if}</span
         >
       </li>
     {/each}

@@ -27,7 +27,7 @@
   }
 </script>
 
-<div class="lookup" role="group" aria-label="Where does a key go?">
+<div class="lookup" role="group" aria-label="Key lookup">
   <Field label="Type a key" inline>
     {#snippet control(props)}<input
         {...props}
@@ -39,7 +39,7 @@
       />{/snippet}
   </Field>
   <output>
-    {#if key === ''}<span class="quiet">its hash, its partition and the consumer that owns it</span>
+    {#if key === ''}<span class="quiet">shows its hash, partition and assigned consumer</span>
     {:else}
       <span
         class="mono"

@@ -66,10 +66,10 @@
       onchange={(next: 'consumer' | 'broker') => router.setQuery({ case: next === 'consumer' ? null : next })}
     />
     <Segmented
-      label="What to show"
+      label="Chart type"
       value={router.query('show') === 'curve' ? 'curve' : 'flow'}
       choices={[
-        { value: 'flow', label: 'Flow', tip: 'Keys into partitions, partitions to consumers or brokers' },
+        { value: 'flow', label: 'Flow', tip: 'How keys map to partitions, and partitions to consumers or brokers' },
         { value: 'curve', label: 'Ranking', tip: 'Partitions ranked by load, beside an even share' },
       ]}
       onchange={(next: 'flow' | 'curve') => router.setQuery({ show: next === 'flow' ? null : next })}
@@ -100,7 +100,7 @@
     crumbs={[{ label: 'Key skew', href: router.href('labs', ['keys'], router.route.query) }]}
     {actions}
   >
-    {#snippet facts()}<span>with a topic and a group of its own, which are removed afterwards</span>{/snippet}
+    {#snippet facts()}<span>uses its own topic and group, which are removed afterwards</span>{/snippet}
   </PageHead>
   {#if refusal}<RefusalBox {refusal} />{/if}
   <KeySkewRun

@@ -95,7 +95,7 @@
 </script>
 
 <Narrator>{describeKeyLabRun(run)}</Narrator>
-<Tiles label="The run" {tiles} />
+<Tiles label="Run summary" {tiles} />
 <div class="sides" {@attach observeSize((view) => (height = view.height))}>
   <section aria-label="Measured">
     <PanelHead
@@ -120,7 +120,7 @@
           look="primary"
           size="small"
           disabled={run.state !== 'running' || applying || !isNew}
-          tip={isNew ? undefined : 'It already runs like this'}
+          tip={isNew ? undefined : 'These settings are already applied'}
           onclick={() => void apply()}>Apply</Button
         >
       {/snippet}
@@ -131,7 +131,7 @@
       </p>{/if}
     {#if setup.brokers}
       <div class="chart">
-        <h3 class="caption">Sent to consumers, of {formatByteRate(setup.brokers.bytesPerSecond)} per broker</h3>
+        <h3 class="caption">Sent to consumers, limited to {formatByteRate(setup.brokers.bytesPerSecond)} per broker</h3>
         <TimeChart
           label="Bytes per second sent to consumers, by broker"
           times={run.samples.map(({ atMs }) => atMs)}

@@ -17,7 +17,7 @@
 <NumberField label="Partitions" name="partitions" as="toPartitions" value={layout.partitions} width={52} />
 <NumberField label="Consumers" name="members" as="toMembers" value={layout.members} width={48} />
 <select
-  aria-label="Key of a record"
+  aria-label="Record key"
   value={layout.keying.kind}
   onchange={(event) => router.setQuery({ keying: event.currentTarget.value })}
 >

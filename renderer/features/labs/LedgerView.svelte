@@ -59,7 +59,7 @@
           },
           {
             id: 'attempts',
-            label: 'Tries',
+            label: 'Attempts',
             width: 56,
             align: 'end',
             text: ({ sending }) => String(sending?.attempts ?? unknown),
@@ -103,7 +103,7 @@
     router.go('drills', ['runs', runId], record.sending ? { at: String(record.sending.sentMs) } : {});
 </script>
 
-{#snippet empty()}<EmptyState title={run.loading ? 'Reading the run' : 'No records'} />{/snippet}
+{#snippet empty()}<EmptyState title={run.loading ? 'Loading the run' : 'No records'} />{/snippet}
 
 <section aria-label="Records">
   <PanelHead {title}>
@@ -136,7 +136,7 @@
   />
   {#if ledger && records.length < ledger[bucket]}
     <p class="caption">
-      The first {records.length} of {formatCount(ledger[bucket])}; Enter or a click shows the moment.
+      The first {records.length} of {formatCount(ledger[bucket])}. Click a row or press Enter to see it in the replay.
     </p>
   {/if}
 </section>

@@ -47,7 +47,7 @@
   const spreadTile = $derived<MetricTile>({
     label: 'p99 / median',
     value: load.skew.p99OverMedian === null ? unknown : `${load.skew.p99OverMedian.toFixed(1)}×`,
-    tip: '99th percentile of partition loads over the median; — when half of them get nothing',
+    tip: '99th percentile of partition loads over the median; — when half of them get no records',
   });
   const tiles = $derived<readonly MetricTile[]>([
     ...(brokers.length > 0 ? [brokerTile] : []),
@@ -66,7 +66,7 @@
     {
       label: 'Gini',
       value: load.skew.gini.toFixed(2),
-      tip: '0: all partitions equal; near 1: one has everything',
+      tip: '0: all partitions equal; near 1: one partition has all the load',
     },
   ]);
 </script>

@@ -98,7 +98,7 @@
   >
 {/snippet}
 
-<LabFrame current="log" about="what Kafka removes from a log, when, and what it leaves" {actions}>
+<LabFrame current="log" about="how retention and compaction remove records from a log" {actions}>
   <Toolbar label="Cleanup policy">
     <Segmented
       label="Cleanup"
@@ -115,7 +115,7 @@
     <EmptyState title="Nothing written yet">
       The first click creates the topic {scenario?.topic}, with segments of 1 MB, and writes {formatCount(
         updatesPerWrite,
-      )} updates of {keyCount} keys. After three or four there is something to remove.
+      )} updates of {keyCount} keys. After three or four clicks, there are records to remove.
     </EmptyState>
   {/if}
 </LabFrame>

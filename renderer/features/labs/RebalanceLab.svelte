@@ -76,10 +76,10 @@
 
 <LabFrame
   current="rebalances"
-  about="twelve partitions, three groups, one event: who stops reading and for how long"
+  about="twelve partitions, three groups, one event: which consumers pause, and for how long"
   {actions}
 >
-  <Toolbar label="The event">
+  <Toolbar label="Rebalance trigger">
     <Segmented
       label="Event"
       value={event?.name ?? 'joins'}
@@ -114,7 +114,7 @@
         <RebalanceLanes picture={groupResult.picture} rebalance={groupResult.rebalance} />
       </section>
     {:else}
-      <EmptyState title={last.loading ? 'Looking for the last run' : 'Not run yet'}>
+      <EmptyState title={last.loading ? 'Loading the last run' : 'Not run yet'}>
         Run it to compare the three protocols.
       </EmptyState>
     {/each}

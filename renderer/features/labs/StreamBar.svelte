@@ -33,15 +33,19 @@
   }
 </script>
 
-<Toolbar label="The stream">
+<Toolbar label="Input stream">
   <Segmented
     label="Keys"
     value={kind}
     choices={[
-      { value: 'hot', label: 'Hot keys', tip: 'Some hot keys with a share each, the others equal: Black Friday' },
+      {
+        value: 'hot',
+        label: 'Hot keys',
+        tip: 'A few hot keys have fixed shares and the rest are uniform, as on Black Friday',
+      },
       { value: 'zipf', label: 'Zipf', tip: 'The n-th key is 1/n^s as frequent as the first: words, shops, customers' },
       { value: 'uniform', label: 'Uniform', tip: 'All keys are equally frequent' },
-      { value: 'list', label: 'Own list', tip: 'Paste keys or CSV' },
+      { value: 'list', label: 'Custom', tip: 'Paste keys or CSV' },
     ]}
     onchange={(next: KeyDistributionKind) => router.setQuery({ stream: next === 'hot' ? null : next })}
   />
@@ -73,12 +77,12 @@
   {#if kind !== 'list'}<NumberField label={kind === 'hot' ? 'Other keys' : 'Keys'} name="keys" width={72} />{/if}
   <div class="records">
     <NumberField label="Records/s" name="rate" />
-    <NumberField label="Bytes each" name="bytes" />
-    <NumberField label="Work each, ms" name="work" width={56} step={0.5} />
+    <NumberField label="Record bytes" name="bytes" />
+    <NumberField label="Processing, ms" name="work" width={56} step={0.5} />
   </div>
 </Toolbar>
 {#if kind === 'list'}
-  <div class="list" role="group" aria-label="Own keys" ondragover={(event) => event.preventDefault()} ondrop={open}>
+  <div class="list" role="group" aria-label="Custom keys" ondragover={(event) => event.preventDefault()} ondrop={open}>
     <Field
       label="Keys"
       hint="one per line, or CSV with a count; you can drop a file here"

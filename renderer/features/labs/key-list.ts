@@ -16,7 +16,7 @@ export function parseHotKeys(text: string): ParsedHotKeys {
     const share = Number(match?.[2]) / 100;
     if (match?.[1] === undefined || !(share > 0))
       problem ??= `“${part}” is not a key with its share, such as “shoes 20”`;
-    else if (keys.some(({ key }) => key === match[1])) problem ??= `“${match[1]}” is named twice`;
+    else if (keys.some(({ key }) => key === match[1])) problem ??= `“${match[1]}” is listed twice`;
     else keys.push({ key: match[1], share });
   }
   const total = keys.reduce((sum, { share }) => sum + share, 0);

@@ -21,7 +21,7 @@ const keys = expandKeyStream(setup.stream);
 test('describeConsumerLoad reports how fast an overloaded consumer falls behind', () => {
   // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
   expect(describeConsumerLoad(setup, computeKeyLoad(setup, keys))).toMatch(
-    /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
+    /^worker-\d needs 200 % of its time and falls behind by 200 records per second; the consumers’ total capacity is too low\.$/,
   );
   const calm = { ...setup, workMs: 1 };
   expect(describeConsumerLoad(calm, computeKeyLoad(calm, keys))).toBe(
@@ -36,7 +36,7 @@ test('describeLayoutDrawbacks explains the cost of each fix for key skew', () =>
     'Records without a key have no order',
   );
   expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
-    /^Records of shoes keep their order by composite key only\. At the switch new records are read before the backlog\./,
+    /^Records of shoes keep their order by composite key only\. After the change, new records are read before the backlog\./,
   );
   expect(describeLayoutDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
     '1 consumer will idle: in a consumer group a partition has one consumer.',
@@ -49,7 +49,7 @@ test('suggests adding consumers when more consumers alone would remove the overl
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
   const requiredConsumers = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
   expect(requiredConsumers && suggestMoreConsumers(requiredConsumers)).toBe(
-    'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
+    'Or keep the plain keys and their order: with 12 consumers the busiest needs 47 % of its time.',
   );
   // A single key that needs two seconds of work per second overloads any consumer.
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();

@@ -27,8 +27,8 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
     return `No consumer is busy for more than ${formatPercent(busiest.utilisation)} of its time: lag stays near zero.`;
   const behind = Math.round(busiest.share * perSecond * (1 - 1 / busiest.utilisation));
   const falls = `${labConsumerName(busiest.member)} needs ${formatPercent(busiest.utilisation)} of its time and falls behind by ${plural(behind, 'record')} per second`;
-  if (all >= members.length) return `${falls}; all of them together are too slow.`;
-  return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
+  if (all >= members.length) return `${falls}; the consumers’ total capacity is too low.`;
+  return `${falls}, though an even spread would need only ${formatPercent(all / members.length)}.`;
 }
 
 /** Describes whether the busiest broker has enough bandwidth, and if not, how fast the lag of its partitions grows. */
@@ -39,7 +39,7 @@ export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly
   const average = brokers.reduce((sum, { utilisation }) => sum + utilisation, 0) / brokers.length;
   const behind = Math.round(busiest.share * perSecond * (1 - 1 / busiest.utilisation));
   const grows = `Broker ${busiest.id} needs ${formatPercent(busiest.utilisation)} of its bandwidth, so lag grows by ${plural(behind, 'record')} per second`;
-  if (average >= 1) return `${grows}; all brokers together have too little.`;
+  if (average >= 1) return `${grows}; the brokers’ total bandwidth is too low.`;
   return `${grows}, though an even spread would need only ${formatPercent(average)}.`;
 }
 
@@ -79,7 +79,7 @@ export function describeLayoutDrawbacks(
     sentences.push(
       split.size === 0
         ? 'No key is hot enough to be split.'
-        : `Records of ${formatList([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. At the switch new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
+        : `Records of ${formatList([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. After the change, new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
     );
   }
   if (layout.members > layout.partitions) {
@@ -92,7 +92,7 @@ export function describeLayoutDrawbacks(
 
 /** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
 export function suggestMoreConsumers({ members, busiest }: RequiredConsumerCount): string {
-  return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
+  return `Or keep the plain keys and their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 
 function moveSentence(keys: readonly HashedKey[], before: number, after: number): string {

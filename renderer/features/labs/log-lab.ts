@@ -32,7 +32,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   {
     name: 'retention',
     title: 'Retention',
-    story: `At least 2 MB are kept, whatever the keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckMs / 1000} s.`,
+    story: `At least 2 MB are kept, regardless of keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckMs / 1000} s.`,
     topic: 'lab-retention',
     configs: {
       'cleanup.policy': 'delete',

@@ -45,7 +45,7 @@
     {/each}
   </ol>
   {#if lesson.furtherDrills.length > 0}
-    <h3>Further drills</h3>
+    <h3>More drills</h3>
     <ul class="links">
       {#each lesson.furtherDrills as id (id)}
         <li><a href={router.href('drills', [id])}>{describeCourseStep({ kind: 'drill', id }, drills).title}</a></li>

@@ -47,7 +47,7 @@ export const producerTerms = [
   defineTerm(
     'max.in.flight.requests.per.connection',
     glossaryLinkTargets.presets,
-    'How many unanswered requests a producer may have per broker, at most five with idempotence.',
+    'How many unacknowledged requests a producer may have per broker, at most five with idempotence.',
   ),
   defineTerm(
     'request.timeout.ms|request timeout',

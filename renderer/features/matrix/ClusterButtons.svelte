@@ -19,7 +19,7 @@
 {#if model.current.facts.external === null}
   <Button
     size="small"
-    tip="Cut, slow down or lose links, one by one or many at once"
+    tip="Cut links, or add delay or packet loss to them"
     aria-pressed={isNetworkShown}
     onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
     ><Network size={14} /> <span class:word={view === 'table'}>Network</span></Button

@@ -55,7 +55,7 @@
   });
 </script>
 
-<Toolbar label="What the stage shows">
+<Toolbar label="Stage options">
   <ViewSwitch view="stage" />
   {#if topic !== ''}<span class="caption">Topic</span>{/if}
   {#if topics.length === 1}<span>{topic}</span>{/if}

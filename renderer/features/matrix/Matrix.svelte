@@ -207,7 +207,7 @@
           role="columnheader"
           class="column"
           aria-colindex={brokers.length + 4}
-          data-tip="What consumers can read: all replicas in the ISR have it"
+          data-tip="Consumers can read up to this offset, which all in-sync replicas have reached"
         >
           High watermark
         </div>

@@ -37,7 +37,7 @@
     </div>
   {:else if model.current.facts.state === 'failed'}
     <h2>The cluster is not running</h2>
-    <p>{model.current.facts.problem ?? 'Its brokers could not start. The events have the reason.'}</p>
+    <p>{model.current.facts.problem ?? 'Its brokers could not start. See the events for the reason.'}</p>
   {:else if starting}
     <h2>The cluster is starting</h2>
     <p>Brokers register with the controller, then topics appear here.</p>
@@ -47,8 +47,7 @@
       {#if isOnStage}
         A topic's replicas appear inside the brokers, with its producers and consumers beside them.
       {:else}
-        Each partition becomes a row, each broker's copy of it a cell: leader or follower, in sync or not, and its log
-        end.
+        Each partition is a row, and each replica is a cell: leader or follower, in sync or not, and its log end.
       {/if}
     </p>
     <div class="buttons">

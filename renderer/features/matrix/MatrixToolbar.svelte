@@ -44,7 +44,7 @@
   });
 </script>
 
-<Toolbar label="Which partitions are shown">
+<Toolbar label="Partition filters">
   <ViewSwitch view="table" />
   <SearchBox
     label="Filter partitions"

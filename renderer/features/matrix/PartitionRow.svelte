@@ -62,7 +62,7 @@
     class="epoch"
     class:active={activeColumn === 1}
     aria-label="Leader epoch {partition.leaderEpoch}"
-    data-tip="Leader epoch {partition.leaderEpoch}: rises by one with every new leader (exact, from the metadata log)"
+    data-tip="Leader epoch {partition.leaderEpoch}: increases by one with each new leader (exact, from the metadata log)"
     {@attach createFlashOnChange(() => `${partition.leaderEpoch}`, 'var(--accent)')}
   >
     <EpochMark epoch={partition.leaderEpoch} />
@@ -100,7 +100,7 @@
     class:active={activeColumn === lastColumn}
     class:short={isUnderReplicated(partition)}
     data-tip="In-sync replicas {isrText(partition.inSyncReplicas)} of {replicaCount}{isOnlineButUnderMinIsr(partition)
-      ? `: writes with acks=all are refused, min.insync.replicas is ${partition.inSyncMin}`
+      ? `: writes with acks=all are rejected, min.insync.replicas is ${partition.inSyncMin}`
       : isUnderReplicated(partition)
         ? ': under-replicated'
         : ''} (exact, from the metadata log)"
@@ -116,9 +116,9 @@
     id={cellId(lastColumn + 1)}
     class="number"
     class:active={activeColumn === lastColumn + 1}
-    data-tip="High watermark {formatCount(partition.highWatermark)}: what consumers may read. Log end {formatCount(
-      partition.logEndOffset,
-    )} (sampled from the leader)"
+    data-tip="High watermark {formatCount(
+      partition.highWatermark,
+    )}: consumers can read up to this offset. Log end {formatCount(partition.logEndOffset)} (sampled from the leader)"
   >
     {formatCount(partition.highWatermark)}
   </div>

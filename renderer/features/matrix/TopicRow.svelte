@@ -48,8 +48,8 @@
     {#if summary.offline > 0}<span class="badge lost">{summary.offline} without leader</span>{/if}
     {#if summary.refusing > 0}<span
         class="badge lost"
-        data-tip="Writes with acks=all are refused: fewer replicas are in sync than min.insync.replicas"
-        >{summary.refusing} refusing writes</span
+        data-tip="Writes with acks=all are rejected: fewer replicas are in sync than min.insync.replicas"
+        >{summary.refusing} rejecting writes</span
       >{/if}
     {#if summary.underReplicated > 0}<span class="badge degraded">{summary.underReplicated} under-replicated</span>{/if}
     <span class="space"></span>

@@ -45,7 +45,7 @@
   const signs = { both: ' ', left: '−', right: '+' } as const;
 </script>
 
-<Dialog bind:open title="Two messages compared" width={760}>
+<Dialog bind:open title="Message comparison" width={760}>
   <div class="body">
     <table>
       <thead><tr><td></td><th>First</th><th>Second</th></tr></thead>
@@ -68,17 +68,17 @@
         : messages[0].value === messages[1].value
           ? 'The values are the same'
           : messages.some(({ decoded }) => decoded.value === null)
-            ? 'One value is null (a tombstone), and the other only reads as “null”'
+            ? 'One value is null (a tombstone), and the other is only displayed as “null”'
             : 'The values look the same, but their bytes differ'}
     </h3>
     <!-- A region that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="lines" role="region" aria-label="Difference of the values" tabindex="0">
+    <div class="lines" role="region" aria-label="Value diff" tabindex="0">
       {#if diff.before > 0}<p class="caption">{plural(diff.before, 'equal line')} before</p>{/if}
       {#each lines as line, index (index)}<div class="line {line.side}">{signs[line.side]} {line.text}</div>{/each}
       {#if diff.after > 0}<p class="caption">{plural(diff.after, 'equal line')} after</p>{/if}
       {#if !diff.isWhole}<p class="caption">
-          After {formatCount(comparedLinesMax)} lines that differ the rest is not compared.
+          The comparison stops after {formatCount(comparedLinesMax)} differing lines.
         </p>{/if}
     </div>
   </div>

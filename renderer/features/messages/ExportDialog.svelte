@@ -155,7 +155,7 @@
     {#if progress && progress.undecoded.length + progress.guessed > 0}
       <p class="note undecoded" role="status">
         {undecodedText(progress.undecoded)}
-        {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} is a guess.` : ''}
+        {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} was guessed.` : ''}
       </p>
     {/if}
     {#if progress && progress.failed > 0}

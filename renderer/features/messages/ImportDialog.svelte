@@ -90,7 +90,7 @@
     // Do not highlight a parse error while questions about the file's format are open, because the user's answers may
     // fix it.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
-    if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
+    if (problem !== null) return { word: `skipped: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);
     if (outcome === undefined) return { word: '', tone: 'quiet' };
     if ('offset' in outcome) return { word: `${outcome.partition} @ ${formatCount(outcome.offset)}`, tone: 'ok' };

@@ -310,7 +310,7 @@
 {#if begin === 'latest'}<LatestNotice {feed} newer={feed.behind(ends)} />{/if}
 <ReadNotices {feed} {searching} onagain={() => (reloadCount += 1)} />
 <SplitPane
-  label="Size of the message panel"
+  label="Message panel size"
   bind:size
   least={340}
   leastFirst={420}

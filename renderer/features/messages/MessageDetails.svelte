@@ -122,7 +122,7 @@
   <PanelHead title="{topic}-{message.partition}" edge={false}>
     {#snippet facts()}<span class="offset">@ {formatCount(message.offset)}</span>{/snippet}
     {#snippet actions()}
-      <Button size="small" tip="Opens the form with this message in it" onclick={() => onagain(message)}
+      <Button size="small" tip="Opens the Produce dialog with a copy of this message" onclick={() => onagain(message)}
         >Produce again…</Button
       >
       <Button
@@ -135,7 +135,7 @@
     {/snippet}
   </PanelHead>
   <Tabs
-    label="Parts of the message"
+    label="Message parts"
     current={tab}
     tabs={[
       { id: 'value', label: 'Value' },
@@ -148,7 +148,7 @@
     {#if tab === 'facts'}
       <!-- A region that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="facts" tabindex="0" role="region" aria-label="Details of the message">
+      <div class="facts" tabindex="0" role="region" aria-label="Message details">
         <KeyValueList entries={facts} />
       </div>
     {:else if tab === 'headers'}
@@ -171,7 +171,7 @@
     {:else}
       <div class="bar">
         <Segmented
-          label="How the bytes are shown"
+          label="Display format"
           value={look}
           choices={[
             { value: 'pretty', label: 'Formatted' },

@@ -70,7 +70,7 @@
     {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
       >{/if}
     {#if feed.unanswered.length > 0}<span class="lost"
-        >{formatPartitionList(feed.unanswered)} not read: no leader responds</span
+        >{formatPartitionList(feed.unanswered)} not read: no leader is responding</span
       >{/if}
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span

@@ -31,7 +31,7 @@
   const unread = $derived(
     [
       ...feed.problems.map(({ partition, message }) => `Partition ${partition}: ${message}.`),
-      ...feed.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`),
+      ...feed.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`),
     ].slice(0, unreadShownMax),
   );
   const noMatch = $derived.by(() => {
@@ -43,7 +43,7 @@
 {#if feed.refusal}
   <div class="refused"><RefusalBox refusal={feed.refusal} /></div>
 {:else if !feed.loading && feed.unanswered.length > 0 && feed.bounds.length === 0}
-  <EmptyState title="No leader responds"
+  <EmptyState title="No leader is responding"
     >The records are still there. They can be read once the partition has a leader again.</EmptyState
   >
 {:else if !feed.loading && unread.length > 0}
@@ -73,7 +73,7 @@
       {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Search further back</Button>{/if}
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
       {#if total === 0 && !searching}<Button look="primary" onclick={onproduce}>Write the first message</Button>{/if}
-      {#if hasOlder}<Button onclick={onoldest}>From the oldest</Button>{/if}
+      {#if hasOlder}<Button onclick={onoldest}>Show oldest</Button>{/if}
     {/snippet}
   </EmptyState>
 {/if}

@@ -264,7 +264,7 @@
     });
     done =
       response.baseOffset === null
-        ? `Sent to partition ${response.partition}. With acks=0 brokers do not confirm it.`
+        ? `Sent to partition ${response.partition}. With acks=0, the broker sends no acknowledgement.`
         : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
     baselineContent = sent;
     if (content === sent) getTopicDraftAndScroll(screen, topic).draft = null;
@@ -404,7 +404,7 @@
         {#if header.names}
           {#if hasSchemaHeader(form[header.names])}
             <p class="header caption">
-              <span class="mono">{header.key}</span> names the schema of the {header.names}
+              <span class="mono">{header.key}</span> identifies the schema of the {header.names}
             </p>
           {/if}
         {:else}
@@ -441,7 +441,7 @@
       >
     </fieldset>
     <div class="line even">
-      <Field label="acks" hint={acks === -1 ? 'all in sync' : acks === 1 ? 'leader only' : 'no confirmation'}>
+      <Field label="acks" hint={acks === -1 ? 'all in sync' : acks === 1 ? 'leader only' : 'no acknowledgement'}>
         {#snippet control(props)}
           <select {...props} bind:value={acks}>
             <option value={-1}>all</option>

@@ -118,7 +118,7 @@
       aria-label="Filter expression"
       aria-invalid={whereProblem !== null}
       placeholder="value.amount > 100"
-      data-tip="Enter applies it: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Names: key, value, headers, offset, partition, timestamp, size&#10;Words: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
+      data-tip="Press Enter to apply. Example: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Fields: key, value, headers, offset, partition, timestamp, size&#10;Operators: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
       bind:value={where}
       onblur={() => {
         if (where !== applied) void useExpression();

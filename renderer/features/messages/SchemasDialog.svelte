@@ -57,7 +57,7 @@
 <Dialog
   bind:open
   title="Manage saved schemas"
-  description="To read and produce messages without a registry. They are saved with your preferences. Confluent’s framing before the bytes is recognised."
+  description="Saved schemas let you read and produce messages without a registry. They are stored with your preferences. Confluent’s wire format is recognised."
   width={680}
 >
   <DialogForm

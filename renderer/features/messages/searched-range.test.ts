@@ -26,7 +26,7 @@ test('describes several partitions by the number of searched and skipped offsets
     { partition: 0, offset: 100 },
     { partition: 1, offset: 150 },
   ];
-  expect(describeSearchedRange(started, now, bounds)).toBe('180 of 300 offsets, leaving out 20 older and 100 newer');
+  expect(describeSearchedRange(started, now, bounds)).toBe('180 of 300 offsets, excluding 20 older and 100 newer');
   expect(
     describeSearchedRange(
       [],

@@ -31,5 +31,5 @@ export function describeSearchedRange(
     ...(before > 0 ? [`${formatCount(before)} older`] : []),
     ...(after > 0 ? [`${formatCount(after)} newer`] : []),
   ];
-  return `${formatCount(covered)} of ${formatCount(covered + before + after)} offsets${missing.length > 0 ? `, leaving out ${missing.join(' and ')}` : ''}`;
+  return `${formatCount(covered)} of ${formatCount(covered + before + after)} offsets${missing.length > 0 ? `, excluding ${missing.join(' and ')}` : ''}`;
 }

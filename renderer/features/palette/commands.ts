@@ -301,7 +301,7 @@ function viewCommands(
     {
       id: 'filter',
       group: 'View',
-      label: 'Filter what is shown',
+      label: 'Filter the current view',
       keys: '/',
       icon: Search,
       run: () => document.querySelector<HTMLInputElement>('[data-search]')?.focus(),
@@ -331,11 +331,11 @@ function viewCommands(
     {
       id: 'fold',
       group: 'View',
-      label: 'Fold all topics',
+      label: 'Collapse all topics',
       icon: Rows,
       run: inMatrix(() => screen.foldAll(model.topics.map((topic) => topic.topic))),
     },
-    { id: 'unfold', group: 'View', label: 'Unfold all topics', icon: Rows, run: inMatrix(() => screen.foldAll([])) },
+    { id: 'unfold', group: 'View', label: 'Expand all topics', icon: Rows, run: inMatrix(() => screen.foldAll([])) },
     {
       id: 'density',
       group: 'View',

@@ -121,7 +121,7 @@
       />
     {/snippet}
   </PanelHead>
-  <SplitPane direction="below" label="Size of the hex view" bind:size={hexHeight} least={120} leastFirst={120}>
+  <SplitPane direction="below" label="Hex view size" bind:size={hexHeight} least={120} leastFirst={120}>
     {#snippet first()}
       <div class="meaning-side" class:both={inRecords && record !== null}>
         {#if inRecords}

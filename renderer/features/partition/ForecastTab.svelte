@@ -131,17 +131,17 @@
   const isCompacted = $derived(configured.value === null || configs.compacts);
   const tiles = $derived<readonly MetricTile[]>([
     {
-      label: `Gone ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
+      label: `Deleted ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
       value: !isKnown ? unknown : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
       note: !isKnown
         ? undefined
         : configs.deletes
           ? `${formatBytes(deletions.bytes)}, ${plural(deletions.records, 'offset')}`
-          : 'cleanup.policy has no delete',
+          : 'cleanup.policy lacks delete',
       tip: 'By retention.ms and retention.bytes, if nothing more is written (exact)',
     },
     {
-      label: 'Active segment is closed',
+      label: 'Active segment rolls',
       value: !isKnown ? unknown : roll === null ? 'unknown' : until(roll.atMs),
       note: roll === null ? undefined : roll.reason === 'time' ? 'by segment.ms' : '≈, by segment.bytes',
       tip: 'The segment rolls with the first record after segment.ms has passed, or when it reaches segment.bytes.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
@@ -155,7 +155,7 @@
           : ratio === null
             ? 'nothing to clean'
             : ratio.toFixed(2),
-      note: !isCompacted ? 'cleanup.policy' : configured.value === null ? undefined : `cleaned from ${threshold}`,
+      note: !isCompacted ? 'cleanup.policy' : configured.value === null ? undefined : `threshold ${threshold}`,
       tone: configs.compacts && ratio !== null && ratio >= threshold ? 'degraded' : undefined,
       tip: 'Share of closed segments that is not compacted yet; min.cleanable.dirty.ratio is the threshold',
     },
@@ -168,7 +168,7 @@
       label: isCompacted ? 'Compacting now would leave' : 'Compaction would leave',
       value: compaction ? plural(compaction.stay, 'record') : unknown,
       note: compaction
-        ? `of ${formatCount(compaction.records)}, ${plural(compaction.keys, 'key')}${compaction.scannedAll ? '' : ', of the first part'}`
+        ? `of ${formatCount(compaction.records)}, ${plural(compaction.keys, 'key')}${compaction.scannedAll ? '' : ', partial scan'}`
         : undefined,
       tip: 'The last record of each key in the closed segments (counted)',
     },
@@ -235,7 +235,7 @@
 </script>
 
 <Toolbar label="Forecast">
-  <Segmented label="How far ahead" value={horizon} choices={[...horizons]} onchange={(value) => (horizon = value)} />
+  <Segmented label="Forecast period" value={horizon} choices={[...horizons]} onchange={(value) => (horizon = value)} />
   <span class="words truncate">Based on broker {brokerId}’s files and the topic’s configs.</span>
   <span class="space"></span>
   {#if !isFollowed}<Button size="small" onclick={refresh}>Refresh</Button>{/if}
@@ -259,7 +259,7 @@
   </p>
 {/if}
 <div class="lists">
-  <section aria-label="Segments and when they are deleted">
+  <section aria-label="Segment deletion times">
     <DataTable
       rows={fates}
       columns={segmentColumns}
@@ -267,7 +267,7 @@
       keyOf={(row) => row.segment.baseOffset}
       label="Segments and retention"
     >
-      {#snippet empty()}<EmptyState title="No segment yet">Nothing was written.</EmptyState>{/snippet}
+      {#snippet empty()}<EmptyState title="No segments yet">Nothing was written.</EmptyState>{/snippet}
     </DataTable>
   </section>
   <section aria-label="Records and compaction">
@@ -281,7 +281,7 @@
     >
       {#snippet empty()}
         {#if configured.value}<EmptyState
-            title={configs.compacts ? 'No closed segment yet' : 'This topic is not compacted'}
+            title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}
           >
             {configs.compacts
               ? 'Compaction works on closed segments; the active one waits for segment.bytes or segment.ms.'

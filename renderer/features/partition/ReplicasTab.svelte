@@ -77,7 +77,7 @@
           <i
             class="mark"
             style:left="{share(replica.highWatermark)}%"
-            data-tip="High watermark as broker {replica.brokerId} knows it: {formatCount(replica.highWatermark)}"
+            data-tip="High watermark on broker {replica.brokerId}: {formatCount(replica.highWatermark)}"
           ></i>
         {/if}
       </div>
@@ -98,8 +98,8 @@
   <section aria-labelledby="epochs-title">
     <h2 id="epochs-title">Leader epochs</h2>
     <p>
-      Where each leader began. A follower that comes back asks where its last epoch ends and truncates its log there.
-      Two start offsets for one epoch mean that logs have diverged.
+      The start offset of each epoch. A returning follower requests the end offset of its last epoch and truncates its
+      log there. Two start offsets for one epoch mean that logs have diverged.
     </p>
     <table>
       <thead>
@@ -130,7 +130,7 @@
   </section>
 
   <section aria-labelledby="disk-title">
-    <h2 id="disk-title">On the disk</h2>
+    <h2 id="disk-title">On disk</h2>
     <table>
       <thead>
         <tr>

@@ -188,7 +188,7 @@
     choices={view.replicas.map((replica) => ({
       value: `${replica.brokerId}`,
       label: `Broker ${replica.brokerId}${replica.brokerId === view.leader ? ' ◆' : ''}`,
-      tip: replica.brokerId === view.leader ? 'Leads' : replica.state,
+      tip: replica.brokerId === view.leader ? 'Leader' : replica.state,
     }))}
     onchange={(value) => router.setQuery({ replica: value, segment: null, batch: null, record: null })}
   />
@@ -223,7 +223,7 @@
 {#if listed.refusal && !listed.value}
   <div class="refused"><RefusalBox refusal={listed.refusal} /></div>
 {:else if segment}
-  <div class="directory-map" role="group" aria-label="Segments of broker {brokerId}, {formatBytes(logBytes)} in all">
+  <div class="directory-map" role="group" aria-label="Segments of broker {brokerId}, {formatBytes(logBytes)} in total">
     {#each segments as one (one.baseOffset)}
       <button
         type="button"
@@ -257,7 +257,7 @@
     {/if}
   {/snippet}
   <SplitPane
-    label="Size of the batch's panel"
+    label="Batch panel size"
     bind:size
     least={360}
     leastFirst={320}

@@ -173,7 +173,7 @@
   {@render textField('to', 'Writes topics', 'separated by commas', 'invoices')}
   <div class="wide">
     <ChoiceField
-      label="It must handle each record"
+      label="Required guarantee"
       choices={deliveryGuarantees.map((value) => ({ value, label: guaranteeLabels[value].label }))}
       value={promise}
       onchange={(next: DeliveryGuarantee) => (promise = next)}
@@ -205,7 +205,7 @@
         value={ids}
         onchange={(next: RecordIdKind) => (ids = next)}
       />
-      {@render textField('send', 'Send command', 'hands {record} to a program that only produces', '', true)}
+      {@render textField('send', 'Send command', 'passes {record} to a program that only produces', '', true)}
       <h3>Results</h3>
       {@render textField('match', 'Id of the record in a result', 'an expression', 'key', true)}
       {@render textField('check', 'Check command', 'prints the ids of results outside Kafka')}

@@ -43,7 +43,7 @@
       text="{progress.tried} of {progress.planned} faults injected"
     />
   {/if}
-  <p class="found">{broken === 0 ? 'Nothing broke it so far.' : `${plural(broken, 'moment')} broke it so far.`}</p>
+  <p class="found">{broken === 0 ? 'No failures so far.' : `${plural(broken, 'fault')} caused a failure so far.`}</p>
   <ol>
     {#each probe.moments.toReversed() as result, index (probe.moments.length - index)}
       <li>
@@ -53,7 +53,7 @@
     {/each}
   </ol>
   {#if probe.output.length > 0}
-    <h3>What the program prints</h3>
+    <h3>Program output</h3>
     <pre>{probe.output.join('\n')}</pre>
   {/if}
 </section>

@@ -24,7 +24,7 @@
   const phases = $derived(
     (['start', 'work'] as const).map((phase) => ({
       phase,
-      title: phase === 'start' ? 'When it starts' : 'While it works',
+      title: phase === 'start' ? 'During startup' : 'During processing',
       steps: conversation
         .filter((step) => step.phase === phase && moments.some(({ moment }) => moment.api === step.api))
         .map((step) => ({ ...step, tried: tried.filter(({ result }) => result.moment.api === step.api) })),
@@ -47,7 +47,7 @@
 {/snippet}
 
 <table>
-  <caption class="visually-hidden">The program’s requests, and what happened when each was disturbed</caption>
+  <caption class="visually-hidden">The program’s requests, and the outcome of the faults injected at each</caption>
   <thead>
     <tr><th scope="col">Program</th><th scope="col" class="end">Cluster</th><th scope="col">Injected faults</th></tr>
   </thead>

@@ -60,9 +60,7 @@
       >
     {/if}
     <Button tip="The whole report in machine-readable form" onclick={() => void save('json')}>JSON</Button>
-    <Button tip="One HTML file to keep or send: it opens without Highwater" onclick={() => void save('html')}
-      >Report</Button
-    >
+    <Button tip="A single HTML file that opens without Highwater" onclick={() => void save('html')}>Report</Button>
   {/snippet}
 </PageHead>
 

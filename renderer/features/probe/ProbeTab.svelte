@@ -41,9 +41,9 @@
     <ProbeLive probe={probes.current} />
   {:else}
     <section>
-      <h2>Find the moment that breaks your program</h2>
+      <h2>Find the faults that break your program</h2>
       <p>
-        Highwater runs your program against a cluster and disturbs it at each of its requests: lost responses, dead
+        Highwater runs your program against a cluster and injects faults at each of its requests: lost responses, dead
         brokers, a killed process. Then it counts lost and duplicated records, and suggests a fix.
       </p>
     </section>

@@ -92,7 +92,7 @@
   <table>
     <thead>
       <tr>
-        <th class="corner"><span class="visually-hidden">Figure</span></th>
+        <th class="corner"><span class="visually-hidden">Metric</span></th>
         {#each presets as preset (preset.name)}
           {@const current = measurement?.current?.preset === preset.name}
           <th scope="col" class:current>

@@ -52,7 +52,7 @@ export const performanceMetricRows: readonly MetricRow[] = [
   {
     id: 'p95',
     label: 'Latency p95',
-    tip: 'As p50',
+    tip: 'Measured in the same way as p50',
     value: (result) => result.latencyP95Ms,
     ofRound: (round) => round.latencyP95Ms,
     text: formatDuration,
@@ -61,7 +61,7 @@ export const performanceMetricRows: readonly MetricRow[] = [
   {
     id: 'p99',
     label: 'Latency p99',
-    tip: 'As p50',
+    tip: 'Measured in the same way as p50',
     value: (result) => result.latencyP99Ms,
     ofRound: (round) => round.latencyP99Ms,
     text: formatDuration,
@@ -131,8 +131,8 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
   },
   {
     id: 'silence',
-    label: 'Longest silence',
-    tip: 'Longest time in which a partition acknowledged nothing, after the kill; exact',
+    label: 'Longest stall',
+    tip: 'Longest time without an acknowledgement from a partition after the kill; exact',
     value: (result) => result.kill?.longestSilenceMs ?? null,
     text: (value) => (value === 0 ? unknown : formatDuration(value)),
     better: 'less',

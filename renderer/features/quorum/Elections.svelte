@@ -70,8 +70,8 @@
     />
   </div>
 {:else}
-  <EmptyState title="No election in the journal">
-    Kill the active controller to see one: the others ask for votes, and the journal keeps every message.
+  <EmptyState title="No elections in the journal">
+    Kill the active controller to see one: the other voters request votes, and the journal records every message.
     {#snippet actions()}
       {#if leaderId !== null}
         <Button look="primary" onclick={() => void clusterActions.broker('kill', leaderId)}

@@ -114,7 +114,7 @@
   {/if}
 </Toolbar>
 {#if refusal}<RefusalBox {refusal} />{/if}
-<SplitPane label="Width of the record" bind:size least={260} second={selected ? detail : undefined}>
+<SplitPane label="Record panel width" bind:size least={260} second={selected ? detail : undefined}>
   {#snippet first()}
     <DataTable
       label="Metadata log, newest first"

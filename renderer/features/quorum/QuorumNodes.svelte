@@ -65,7 +65,7 @@
         <th>Role</th>
         <th>Epoch</th>
         <th>Voted for</th>
-        <th class="end" data-tip="Where the node’s metadata log ends; from the node itself, exact">Log end</th>
+        <th class="end" data-tip="End offset of the metadata log, as reported by the node; exact">Log end</th>
         <th class="end" data-tip="How much of the committed log this node has">Committed</th>
         <th class="bar-head" data-tip="The last 60 offsets of the log: filled is committed, hatched is not yet"
           >End of the log</th

@@ -12,39 +12,39 @@ export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
   const name = topic ?? shortId(fields['topicId']);
   switch (entry.type) {
     case 'LeaderChangeMessage':
-      return `Node ${text(fields['leaderId'])} leads the quorum from epoch ${entry.epoch} on, with the votes of ${votes(fields)}.`;
+      return `Node ${text(fields['leaderId'])} became quorum leader in epoch ${entry.epoch}, with the votes of ${votes(fields)}.`;
     case 'TopicRecord':
-      return `Topic ${text(fields['name'])} is created (${text(fields['topicId'])}).`;
+      return `Topic ${text(fields['name'])} was created (${text(fields['topicId'])}).`;
     case 'RemoveTopicRecord':
-      return `Topic ${name} is deleted.`;
+      return `Topic ${name} was deleted.`;
     case 'PartitionRecord':
       return `${name}-${text(fields['partitionId'])}: leader ${text(fields['leader'])}, replicas ${isrText(numbers(fields['replicas']))}.`;
     case 'PartitionChangeRecord':
       return `${name}-${text(fields['partitionId'])}: ${partitionChange(entry)}.`;
     case 'RegisterBrokerRecord':
-      return `Broker ${text(fields['brokerId'])} registers with broker epoch ${text(fields['brokerEpoch'])}${fields['fenced'] === true ? ', fenced' : ''}.`;
+      return `Broker ${text(fields['brokerId'])} registered with broker epoch ${text(fields['brokerEpoch'])}${fields['fenced'] === true ? ', fenced' : ''}.`;
     case 'UnregisterBrokerRecord':
-      return `Broker ${text(fields['brokerId'])} is unregistered.`;
+      return `Broker ${text(fields['brokerId'])} was unregistered.`;
     case 'BrokerRegistrationChangeRecord':
       return `Broker ${text(fields['brokerId'])} ${registrationChange(fields)}.`;
     case 'FenceBrokerRecord':
-      return `Broker ${text(fields['id'])} is fenced.`;
+      return `Broker ${text(fields['id'])} was fenced.`;
     case 'UnfenceBrokerRecord':
-      return `Broker ${text(fields['id'])} is unfenced.`;
+      return `Broker ${text(fields['id'])} was unfenced.`;
     case 'RegisterControllerRecord':
-      return `Controller ${text(fields['controllerId'])} registers.`;
+      return `Controller ${text(fields['controllerId'])} registered.`;
     case 'ConfigRecord':
       return configChange(fields);
     case 'FeatureLevelRecord':
       return `Feature ${text(fields['name'])} is at level ${text(fields['featureLevel'])}.`;
     case 'ProducerIdsRecord':
-      return `Broker ${text(fields['brokerId'])} takes a block of producer ids; the next one begins at ${text(fields['nextProducerId'])}.`;
+      return `Broker ${text(fields['brokerId'])} was allocated a block of producer ids; the next block starts at ${text(fields['nextProducerId'])}.`;
     case 'BeginTransactionRecord':
-      return `A metadata transaction begins${fields['name'] === null ? '' : `: ${text(fields['name'])}`}.`;
+      return `A metadata transaction began${fields['name'] === null ? '' : `: ${text(fields['name'])}`}.`;
     case 'EndTransactionRecord':
-      return 'The metadata transaction ends.';
+      return 'The metadata transaction ended.';
     case 'AbortTransactionRecord':
-      return 'The metadata transaction is aborted.';
+      return 'The metadata transaction was aborted.';
     default:
       return entry.type;
   }
@@ -71,9 +71,9 @@ function partitionChange({ fields, before }: MetadataLogEntry): string {
 
 function registrationChange(fields: Fields): string {
   const parts: string[] = [];
-  if (fields['fenced'] === 1) parts.push('is fenced');
-  if (fields['fenced'] === -1) parts.push('is unfenced');
-  if (fields['inControlledShutdown'] === 1) parts.push('shuts down');
+  if (fields['fenced'] === 1) parts.push('was fenced');
+  if (fields['fenced'] === -1) parts.push('was unfenced');
+  if (fields['inControlledShutdown'] === 1) parts.push('began a controlled shutdown');
   return parts.join(' and ') || 'changed its registration';
 }
 
@@ -82,7 +82,7 @@ function configChange(fields: Fields): string {
   const of = text(fields['resourceName']);
   const where = kind === 'Broker' && of === '' ? 'All brokers' : `${kind} ${of}`;
   return fields['value'] === null
-    ? `${where}: ${text(fields['name'])} is reset to its default.`
+    ? `${where}: ${text(fields['name'])} was reset to its default.`
     : `${where}: ${text(fields['name'])} = ${text(fields['value'])}.`;
 }
 

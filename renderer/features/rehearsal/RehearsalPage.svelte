@@ -22,7 +22,7 @@
 
   const { cluster, router } = getPage();
   const runChoices = [
-    { value: 'original', label: 'As it is' },
+    { value: 'original', label: 'Current setup' },
     { value: 'fixed', label: 'With the fix' },
   ] as const;
 
@@ -120,7 +120,7 @@
     </div>
   </div>
 {:else if live}
-  <EmptyState title={live.activity}>The clone is temporary. Your cluster is only read.</EmptyState>
+  <EmptyState title={live.activity}>The clone is temporary. Your cluster is not modified.</EmptyState>
 {:else if run}
   {#key run.runId}<FinishedRehearsal {run} />{/key}
 {:else if view?.problem?.code === 'CANCELLED'}

@@ -31,7 +31,7 @@
 
 <Button
   size="small"
-  tip="Builds a temporary local clone, stops the brokers there and measures what stops. This cluster is only read."
+  tip="Builds a temporary local clone, stops the brokers there and measures what stops. This cluster is not modified."
   disabled={started.loading}
   onclick={() => void start()}><Play size={12} /> Rehearse</Button
 >

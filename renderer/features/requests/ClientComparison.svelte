@@ -84,7 +84,7 @@
     },
     {
       label: 'Failed requests',
-      tip: 'With an error code, unanswered, or refused',
+      tip: 'Requests that returned an error, got no response or were refused',
       text: ({ failed, requests: all }) => `${formatCount(failed)} of ${formatCount(all)}`,
     },
     {
@@ -93,8 +93,8 @@
       text: ({ attemptsMax }) => formatCount(attemptsMax),
     },
     {
-      label: 'Pause before trying again',
-      tip: 'From the end of a failed attempt to the next one: back-off, and looking for the new leader',
+      label: 'Retry delay',
+      tip: 'From the end of a failed attempt to the next one: back-off and leader discovery',
       text: ({ pauseMs }) => {
         if (pauseMs === null) return unknown;
         const { median, max } = pauseMs;
@@ -112,7 +112,7 @@
 </script>
 
 <section aria-label="Comparison of two clients">
-  <Toolbar label="What is compared">
+  <Toolbar label="Comparison options">
     {#each chosen as key, index (index)}
       <label>
         <span aria-hidden="true">{index === 0 ? 'Compare' : 'with'}</span>
@@ -179,7 +179,7 @@
     <div class="steps">
       {#each behaviors as behavior, index (index)}
         <div>
-          <h2 class="truncate">What {nameOf(chosen[index] ?? '')} did</h2>
+          <h2 class="truncate">Activity of {nameOf(chosen[index] ?? '')}</h2>
           <ol aria-label="Steps of {nameOf(chosen[index] ?? '')}">
             {#each behavior.steps.slice(0, recoveryStepsMax) as step (step)}
               <li>

@@ -29,7 +29,7 @@
       grow: true,
       text: (row) => row.clientId ?? unknown,
       sortBy: (row) => row.clientId,
-      tip: 'client.id, as the program names itself',
+      tip: 'The client.id that the client sends',
     },
     {
       id: 'software',
@@ -64,7 +64,7 @@
       width: 112,
       text: connectionText,
       sortBy: connectionCount,
-      tip: 'Brokers, and how many connections to each where there are several',
+      tip: 'Connected brokers, with the number of connections if there are several',
     },
     {
       id: 'rate',
@@ -73,7 +73,7 @@
       align: 'end',
       text: (row) => (row.requestsPerSecond === null ? unknown : formatRate(row.requestsPerSecond)),
       sortBy: (row) => row.requestsPerSecond,
-      tip: 'Over the last 2 s; exact, also where the list below is not complete',
+      tip: 'Over the last 2 s; exact, even if the list below is incomplete',
     },
     {
       id: 'in',
@@ -126,7 +126,9 @@
   tone={(row) => (row.connections.length === 0 ? 'muted' : null)}
 >
   {#snippet empty()}
-    <EmptyState title="No client is connected" low>Point one at <span class="mono">{bootstrap}</span>.</EmptyState>
+    <EmptyState title="No client is connected" low
+      >Connect a client to <span class="mono">{bootstrap}</span>.</EmptyState
+    >
   {/snippet}
 </DataTable>
 

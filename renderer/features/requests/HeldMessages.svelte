@@ -156,7 +156,7 @@
         <div class="story">
           {#if !isOver}{@render meanwhile(shown)}{/if}
           {#if followed.length > 0 || requested.length > 0}
-            <h2>Since then</h2>
+            <h2>Later activity</h2>
             <ul class="followed">
               {#each followed as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
               {#each requested as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
@@ -168,7 +168,7 @@
               {/each}
             </ul>
           {:else if isOver}
-            <h2>Since then</h2>
+            <h2>Later activity</h2>
             <p>Nothing yet.</p>
           {/if}
         </div>
@@ -191,14 +191,14 @@
 {#snippet meanwhile(hold: Caught)}
   {@const { says, limit } = describeHoldEffect(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
-  <h2>Meanwhile</h2>
+  <h2>Current effect</h2>
   {#if hold.held.givenUpAfterMs === null}
     <p>{says}</p>
     {#if limitMs !== undefined}
       {@const leftMs = limitMs - heldMs(hold)}
       <p class="limit" class:over={leftMs <= 0}>
         <span class="mono">{limit}</span>
-        {formatDuration(limitMs)}, {leftMs > 0 ? `${seconds(leftMs)} left` : `over for ${seconds(-leftMs)}`}
+        {formatDuration(limitMs)}, {leftMs > 0 ? `${seconds(leftMs)} left` : `exceeded by ${seconds(-leftMs)}`}
       </p>
     {/if}
   {:else}

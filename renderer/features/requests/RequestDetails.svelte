@@ -74,10 +74,10 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="facts" tabindex="0" role="region" aria-label="Outcome">
     <p class="caption">
-      {request.clientId ?? 'A client without a name'} to broker {request.brokerId} at {formatTimeOfDayWithMillis(
+      {request.clientId ?? 'Unnamed client'} to broker {request.brokerId} at {formatTimeOfDayWithMillis(
         request.wallMs,
       )},
-      {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, answered with ${formatBytes(request.bytesOut)}` : ''}
+      {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, response ${formatBytes(request.bytesOut)}` : ''}
     </p>
     {#each request.errors as error (error.name)}
       {@const advice = errorAdvice(error)}
@@ -134,7 +134,7 @@
   </div>
   <div class="sides">
     <Segmented
-      label="Which message"
+      label="Message shown"
       value={side}
       choices={[
         { value: 'request', label: 'Request' },
@@ -156,7 +156,7 @@
   {:else if message}
     <SplitPane
       direction="below"
-      label="Height of the bytes"
+      label="Hex view height"
       bind:size={hexHeight}
       least={80}
       leastFirst={80}
@@ -166,7 +166,7 @@
         {#key `${id} ${side}`}
           <MessageTree fields={message.fields} label="Fields of the {side}" onpoint={(field) => (pointed = field)} />
         {/key}
-        {#if message.endsEarly}<p class="note caption">The rest was not kept: it is too long.</p>{/if}
+        {#if message.endsEarly}<p class="note caption">The message is too long and was truncated.</p>{/if}
       {/snippet}
     </SplitPane>
   {:else if detailsResponse.value}

@@ -9,21 +9,21 @@ const sameAgain = 'The client waits for its back-off (retry.backoff.ms) and trie
 const findsCoordinator = 'The client looks up the coordinator (FindCoordinator) and retries there.';
 const rejoins = 'The member rejoins the group. Until then it reads nothing.';
 const newSession = 'The client starts a new fetch session with all its partitions. Nothing is lost.';
-const toTheApplication = 'The client gives the error to the application: retrying does not help.';
+const toTheApplication = 'The client returns the error to the application: retrying does not help.';
 const fatalForProducer = 'The application closes the producer and creates a new one.';
 const producerEpochIsOver =
   'This producer’s epoch is outdated. Its transaction took longer than transaction.timeout.ms, or another producer uses the same transactional.id.';
 const abortsTransaction = 'The application aborts the transaction and begins it again.';
 
 const advice: Readonly<Record<string, readonly [means: string, clients: string]>> = {
-  NOT_LEADER_OR_FOLLOWER: ['This broker is not the leader of the partition, or no longer.', newLeader],
+  NOT_LEADER_OR_FOLLOWER: ['This broker is not, or is no longer, the leader of the partition.', newLeader],
   UNKNOWN_TOPIC_OR_PARTITION: [
     'This broker does not know the topic or partition: it was deleted, not created yet, or is too new.',
     'The client refreshes metadata until it finds the topic or times out.',
   ],
   LEADER_NOT_AVAILABLE: [
-    'The partition has no leader now: it is being elected, or no replica in sync is alive.',
-    'The client asks for metadata again after its back-off.',
+    'The partition has no leader now: it is being elected, or no in-sync replica is alive.',
+    'The client requests metadata again after its back-off.',
   ],
   FENCED_LEADER_EPOCH: ['The client uses an old leader epoch.', newLeader],
   UNKNOWN_LEADER_EPOCH: ['The client knows of a newer leader epoch than this broker, which lags behind.', sameAgain],
@@ -33,7 +33,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
   NOT_ENOUGH_REPLICAS: [
     'Fewer replicas are in sync than min.insync.replicas requires: nothing was written.',
-    'The producer tries again until delivery.timeout.ms is over.',
+    'The producer tries again until delivery.timeout.ms expires.',
   ],
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
     'The records were written, and then fewer replicas were in sync than min.insync.replicas requires.',
@@ -46,17 +46,17 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ILLEGAL_GENERATION: ['The group has rebalanced: this member uses an old generation.', rejoins],
   REBALANCE_IN_PROGRESS: [
     'The group is being rebalanced.',
-    'The member joins again (JoinGroup) and gets its new partitions.',
+    'The member rejoins (JoinGroup) and gets its new partitions.',
   ],
   MEMBER_ID_REQUIRED: [
     'Not a failure: a new member first receives its id.',
-    'The client joins again at once, with the id that it was given.',
+    'The client rejoins immediately with the assigned member id.',
   ],
   FENCED_INSTANCE_ID: [
-    'Another member with the same group.instance.id took this one’s place.',
-    'The consumer stops; two programs run with one instance id.',
+    'Another member with the same group.instance.id replaced this one.',
+    'The consumer stops; two consumers are using the same instance id.',
   ],
-  FENCED_MEMBER_EPOCH: ['The group has moved on without this member.', rejoins],
+  FENCED_MEMBER_EPOCH: ['The coordinator has fenced this member’s epoch.', rejoins],
   STALE_MEMBER_EPOCH: [
     'The member’s epoch is outdated. Its next heartbeat returns the current one.',
     'The client commits again after its next heartbeat.',
@@ -74,14 +74,11 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
   UNSTABLE_OFFSET_COMMIT: ['Offsets of an open transaction are pending.', sameAgain],
   OFFSET_OUT_OF_RANGE: [
-    'The log does not hold this offset: retention deleted it, or it is beyond the end.',
+    'The log does not contain this offset: retention deleted it, or it is beyond the end.',
     'The consumer applies auto.offset.reset: it moves to the earliest or latest offset, or reports an error.',
   ],
   OFFSET_NOT_AVAILABLE: ['A new leader does not know its high watermark yet.', sameAgain],
-  FETCH_SESSION_ID_NOT_FOUND: [
-    'The broker has forgotten the fetch session: it restarted, or had too many.',
-    newSession,
-  ],
+  FETCH_SESSION_ID_NOT_FOUND: ['The fetch session was not found: the broker restarted or evicted it.', newSession],
   INVALID_FETCH_SESSION_EPOCH: ['The fetch session’s requests are out of sequence.', newSession],
   FETCH_SESSION_TOPIC_ID_ERROR: ['The fetch session mixed topic ids with names.', newSession],
   UNKNOWN_TOPIC_ID: ['This broker knows no topic with this id: it was deleted, or is too new.', newLeader],
@@ -91,7 +88,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The producer resends from the missing batch on. If it can’t, the send fails.',
   ],
   DUPLICATE_SEQUENCE_NUMBER: [
-    'The log holds this batch already.',
+    'The log already contains this batch.',
     'The producer treats it as written. This is how idempotence works.',
   ],
   UNKNOWN_PRODUCER_ID: ['The broker does not know this producer.', 'The producer restarts its sequence.'],
@@ -106,23 +103,32 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The Java client splits a batch of several records; a single record fails.',
   ],
   CORRUPT_MESSAGE: ['The batch’s checksum is wrong.', sameAgain],
-  INVALID_RECORD: ['The broker refuses the records; compacted topics need keys.', toTheApplication],
+  INVALID_RECORD: ['The broker rejected the records; compacted topics need keys.', toTheApplication],
   INVALID_TIMESTAMP: ['A timestamp differs from the broker’s clock by more than the topic allows.', toTheApplication],
   UNSUPPORTED_VERSION: [
     'The broker does not support this version of the request.',
-    'The client chooses one that ApiVersions names, or gives up.',
+    'The client uses a version listed by ApiVersions, or fails.',
   ],
-  TOPIC_AUTHORIZATION_FAILED: ['The principal may not do this with the topic.', toTheApplication],
-  GROUP_AUTHORIZATION_FAILED: ['The principal may not do this with the group.', toTheApplication],
-  CLUSTER_AUTHORIZATION_FAILED: ['The principal may not do this with the cluster.', toTheApplication],
-  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: ['The principal may not use this transactional.id.', toTheApplication],
-  TOPIC_ALREADY_EXISTS: ['There is a topic with this name.', toTheApplication],
-  INVALID_TOPIC_EXCEPTION: ['No topic can have this name, or it is an internal one.', toTheApplication],
-  NOT_CONTROLLER: ['Another node is the active controller.', 'The client asks for the controller and tries there.'],
+  TOPIC_AUTHORIZATION_FAILED: ['The principal is not authorized for this operation on the topic.', toTheApplication],
+  GROUP_AUTHORIZATION_FAILED: ['The principal is not authorized for this operation on the group.', toTheApplication],
+  CLUSTER_AUTHORIZATION_FAILED: [
+    'The principal is not authorized for this operation on the cluster.',
+    toTheApplication,
+  ],
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [
+    'The principal is not authorized to use this transactional.id.',
+    toTheApplication,
+  ],
+  TOPIC_ALREADY_EXISTS: ['A topic with this name already exists.', toTheApplication],
+  INVALID_TOPIC_EXCEPTION: ['The topic name is invalid, or the topic is internal.', toTheApplication],
+  NOT_CONTROLLER: [
+    'Another node is the active controller.',
+    'The client looks up the active controller and retries there.',
+  ],
   KAFKA_STORAGE_ERROR: ['The broker’s log directory has failed.', newLeader],
   THROTTLING_QUOTA_EXCEEDED: ['The client exceeded its quota for creating and deleting partitions.', sameAgain],
   REBOOTSTRAP_REQUIRED: [
-    'The broker can’t help this client: its metadata is too old.',
+    'The client’s metadata is too old to be used.',
     'The client starts again with its bootstrap servers.',
   ],
 };

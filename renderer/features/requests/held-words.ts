@@ -47,7 +47,7 @@ const clients: EffectsByApi = {
   Metadata: ['The client keeps using its old metadata. If its leader is gone, it waits.'],
   FindCoordinator: ['The client does not know its coordinator: it can neither join nor commit.'],
   JoinGroup: ['The rebalance, and with it every other member, waits for this member for up to max.poll.interval.ms.'],
-  SyncGroup: ['The member does not get its partitions, or the others wait for the assignment that it brings.'],
+  SyncGroup: ['The member does not get its partitions, or the others wait for the assignment that it sends.'],
   Heartbeat: [
     'The coordinator misses the member’s heartbeats. After session.timeout.ms the member is removed and the group rebalances.',
   ],

@@ -40,9 +40,9 @@
     const what = subject ?? 'The default level';
     try {
       await cluster.bridge.request('schemas.setLevel', { subject, level: named });
-      const back = before === '' ? null : { label: `Back to ${before}`, run: () => void set(before, '') };
+      const back = before === '' ? null : { label: `Revert to ${before}`, run: () => void set(before, '') };
       notices.done(
-        subject !== null && named === null ? await describeRemovedOverride(subject) : `${what} is ${named} now.`,
+        subject !== null && named === null ? await describeRemovedOverride(subject) : `${what} is now ${named}.`,
         back,
         `level ${what}`,
       );
@@ -57,7 +57,9 @@
 </script>
 
 <label
-  data-tip={level === null ? 'The registry does not show its settings to this login' : describeCompatibility(level)}
+  data-tip={level === null
+    ? 'The registry does not allow this user to read its settings'
+    : describeCompatibility(level)}
 >
   {subject === null ? 'Default compatibility' : 'Compatibility'}
   <select value={shown} onchange={(event) => choose(event.currentTarget)}>

@@ -102,7 +102,7 @@
     const sent = input;
     if (sent === null) return;
     const { id, version } = await cluster.bridge.request('schemas.register', sent);
-    notices.done(`${sent.subject} has version ${version} now, with schema id ${id}.`);
+    notices.done(`${sent.subject} is now at version ${version}, with schema id ${id}.`);
     close();
     onregistered(sent.subject);
   }

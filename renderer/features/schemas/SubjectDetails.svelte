@@ -96,7 +96,7 @@
           <SchemaChanges changes={chosen.changes} />
         {/if}
         {#if chosen.references.length > 0}
-          <h2>Refers to</h2>
+          <h2>References</h2>
           <ul>
             {#each chosen.references as reference (reference.name)}
               <li>

@@ -77,7 +77,7 @@
       label: 'Version',
       width: 80,
       align: 'end',
-      tip: 'The latest one',
+      tip: 'The latest version',
       text: ({ latest }) => (latest === null ? unknown : formatCount(latest.version)),
       sortBy: ({ latest }) => latest?.version ?? null,
     },

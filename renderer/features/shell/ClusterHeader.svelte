@@ -30,7 +30,7 @@
   >
   {#if facts.readyMs !== null}<span
       class="caption spare"
-      data-tip="From the command to every broker unfenced and visible to clients (exact)"
+      data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
   {#if facts.profile !== null}<span class="profile" data-tip={profileDescriptions[facts.profile]}
@@ -44,11 +44,11 @@
     <span class="mono truncate address">{facts.bootstrap}</span>
     <CopyButton text={facts.bootstrap} label="Copy bootstrap address" />
     {#if facts.secured !== null && facts.external !== null}
-      <span class="profile" data-tip="“Connect a client” has the code for it">{facts.secured.protocol}</span>
+      <span class="profile" data-tip="See “Connect a client” for sample code">{facts.secured.protocol}</span>
     {:else if facts.secured !== null}
       <span
         class="profile"
-        data-tip="Clients reach it at&#10;{facts.secured.bootstrap}&#10;“Connect a client” has the code for it"
+        data-tip="Clients connect to&#10;{facts.secured.bootstrap}&#10;See “Connect a client” for sample code"
         >{facts.secured.protocol}</span
       >
       <CopyButton text={facts.secured.bootstrap} label="Copy {facts.secured.protocol} address" />

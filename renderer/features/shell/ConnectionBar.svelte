@@ -20,13 +20,13 @@
       <span class="truncate">
         {cluster.model === null
           ? 'The engine is not responding.'
-          : 'You see the last known state. The cluster may still be running.'}
+          : 'The page shows the last known state. The cluster may still be running.'}
       </span>
       <span class="space"></span>
       <span class="when" aria-hidden="true"
         >attempt {connection.attempt + 1} in {formatDuration(Math.max(0, connection.retryAtMs - cluster.nowMs))}</span
       >
-      <Button size="small" onclick={() => cluster.retry()}>Try now</Button>
+      <Button size="small" onclick={() => cluster.retry()}>Retry now</Button>
     {:else}
       <strong>The engine refused this page.</strong>
       <span class="truncate"

@@ -16,8 +16,8 @@
 <Panel title="Connection" meta={external.isReadOnly ? 'read-only' : ''}>
   <div class="body">
     <p data-tip="Last poll at {formatTimeOfDayWithMillis(external.lookedWallMs)}">
-      Polled every {formatDuration(external.everyMs)}, last {formatAge(ageMs)}. Shorter changes, and causes, can’t be
-      seen.
+      Polled every {formatDuration(external.everyMs)}, last {formatAge(ageMs)}. Polling can’t detect causes or
+      shorter-lived changes.
     </p>
     {#if external.gaps.length > 0}
       <details>

@@ -12,13 +12,13 @@
     {
       title: 'Everywhere',
       lines: [
-        { keys: [palette], does: 'every action by its name' },
-        { keys: ['/'], does: 'search what is shown' },
+        { keys: [palette], does: 'find any action by name' },
+        { keys: ['/'], does: 'search the current view' },
         { keys: ['F1'], does: 'explain the Kafka terms on this screen' },
         { keys: ['Space'], does: 'pause or resume the view' },
         { keys: ['c'], does: 'create a topic' },
-        { keys: ['1', '…', '9'], does: 'menu of that broker, on Cluster' },
-        { keys: ['i'], does: 'internal topics' },
+        { keys: ['1', '…', '9'], does: 'open that broker’s menu (Cluster screen)' },
+        { keys: ['i'], does: 'show or hide internal topics' },
         { keys: ['t'], does: 'theme' },
         { keys: ['Esc'], does: 'close the topmost window or panel' },
       ],
@@ -26,8 +26,8 @@
     {
       title: 'Lists',
       lines: [
-        { keys: ['↓'], does: 'into the list, also from the search field' },
-        { keys: ['↑', '↓'], does: 'row by row; details follow' },
+        { keys: ['↓'], does: 'focus the list, even from the search field' },
+        { keys: ['↑', '↓'], does: 'previous or next row, with its details' },
         { keys: ['Enter'], does: 'open the row' },
         { keys: ['x'], does: 'select the row' },
       ],
@@ -35,8 +35,8 @@
     {
       title: 'A finished drill',
       lines: [
-        { keys: ['←', '→'], does: 'from event to event' },
-        { keys: ['[', ']'], does: 'from election to election' },
+        { keys: ['←', '→'], does: 'previous or next event' },
+        { keys: ['[', ']'], does: 'previous or next election' },
         { keys: ['k'], does: 'play or pause the replay' },
         { keys: ['+', '-', '0'], does: 'zoom in, zoom out, show all' },
       ],

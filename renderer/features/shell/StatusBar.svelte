@@ -70,14 +70,14 @@
   {/if}
   <span class="space"></span>
   {#if preferences.timeZone === 'utc'}<span class="item" data-tip="Times are shown in UTC (Settings)">UTC</span>{/if}
-  {#if freshness === 'paused'}<span class="held">{formatCount(cluster.heldBack)} changes held back</span>{/if}
-  {#if freshness === 'stale'}<span class="held">last heard {formatAge(cluster.ageMs)}</span>{/if}
+  {#if freshness === 'paused'}<span class="held">{formatCount(cluster.heldBack)} changes pending</span>{/if}
+  {#if freshness === 'stale'}<span class="held">last update {formatAge(cluster.ageMs)}</span>{/if}
   {#if freshness === 'unreachable' && lastSeenMs > 0}<span class="held">last seen {formatTime(lastSeenMs)}</span>{/if}
   <button
     type="button"
     class="live {freshness}"
     aria-pressed={cluster.paused}
-    data-tip={cluster.paused ? 'Show what happens now (Space)' : 'Pause the view; the cluster keeps running (Space)'}
+    data-tip={cluster.paused ? 'Resume the live view (Space)' : 'Pause the view; the cluster keeps running (Space)'}
     onclick={() => cluster.togglePause()}
   >
     {#if cluster.paused}<Play size={12} />{:else}<Pause size={12} />{/if}

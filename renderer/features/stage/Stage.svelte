@@ -80,7 +80,7 @@
   <div
     class="view"
     role="group"
-    aria-label="Picture of the cluster"
+    aria-label="Cluster diagram"
     tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
       ? 0
       : undefined}

@@ -68,8 +68,8 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
     if (leader < 0) return null;
     return kind === 'leader'
-      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}, and resends its backlog.`)
-      : caption('ok', `Producer ${client} writes again: broker ${leader} acknowledges its records.`);
+      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}, and is resending its backlog.`)
+      : caption('ok', `Producer ${client} is writing again: broker ${leader} is acknowledging its records.`);
   }
   const { events } = moment;
   const event = events.at(-1);
@@ -82,7 +82,7 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     const expanded = entriesOf(events, 'partition.isrExpanded');
     const who = capitalize(brokersText(expanded.flatMap(({ changed }) => changed)));
     if (entry.kind === 'broker.unfenced' && expanded.length === 0)
-      return caption('ok', `Broker ${entry.brokerId} sends heartbeats again, so the controller unfenced it.`);
+      return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
     return caption('ok', `${who} caught up and rejoined the ISR of ${partitionsText(scene.topic, expanded)}.`);
   }
   if (entry.kind === 'fault.added') {
@@ -91,7 +91,7 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     if (fault.kind !== 'cut' || scene.brokers.find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
       return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
     const leads = scene.partitions.some(({ leader }) => leader === fault.brokerId);
-    const effect = leads ? 'It still runs, but cannot replicate, so it cannot commit new records.' : '';
+    const effect = leads ? 'It is still running, but cannot replicate, so it cannot commit new records.' : '';
     return caption('lost', `The network cut broker ${fault.brokerId} off from the other brokers.`, effect);
   }
   if (entry.kind === 'fault.cleared') {
@@ -102,10 +102,7 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     );
   }
   if (entry.kind === 'quorum.candidate')
-    return caption(
-      'degraded',
-      `No controller responds, so broker ${sourceBrokerOf(event)} asks the voters to elect it.`,
-    );
+    return caption('degraded', `No controller is responding, so broker ${sourceBrokerOf(event)} is requesting votes.`);
   if (entry.kind === 'quorum.leaderElected')
     return caption(
       'accent',
@@ -159,7 +156,8 @@ function describeProcess(entry: JournalEntry, formerControllerId: number | null,
   if (!('brokerId' in entry)) return null;
   const who = `Broker ${entry.brokerId}`;
   if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
-  if (entry.kind === 'process.stopping') return caption('degraded', `${who} is shutting down. Its leaders move first.`);
+  if (entry.kind === 'process.stopping')
+    return caption('degraded', `${who} is shutting down. Its partitions get new leaders first.`);
   if (entry.kind === 'process.resumed') {
     const wait = describeWait(scene);
     return caption(wait === '' ? 'plain' : 'lost', `${who} is no longer frozen.`, describeDown(scene), wait);
@@ -183,18 +181,18 @@ function describeProcess(entry: JournalEntry, formerControllerId: number | null,
 function describeWait({ topic, brokers, partitions, controllerId, isExternal }: Scene): string {
   const silent = brokers.filter((broker) => !isServing(broker)).map(({ id }) => id);
   const stuck = partitions.filter(({ leader }) => silent.includes(leader));
-  const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(topic, stuck)} wait`;
+  const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(topic, stuck)} are waiting`;
   if (isExternal) return blocked === '' ? '' : `${blocked} for a new leader.`;
   if (brokers.some(({ id, process }) => id === controllerId && process === 'paused')) {
-    if (blocked !== '') return `${blocked}, and a frozen controller cannot choose a new leader.`;
+    if (blocked !== '') return `${blocked}, and a frozen controller cannot elect a new leader.`;
     return 'The controller is frozen, so the voters must elect another. The partition leaders keep working.';
   }
   if (controllerId === null || silent.includes(controllerId)) {
-    if (blocked !== '') return `${blocked}, and there is no active controller to choose a new leader.`;
+    if (blocked !== '') return `${blocked}, and there is no active controller to elect a new leader.`;
     return 'There is no active controller until the voters elect one. The partition leaders keep working.';
   }
   const leaders = brokersText(stuck.map(({ leader }) => leader));
-  return blocked === '' ? '' : `${blocked} until the session of ${leaders} ends and a new leader is chosen.`;
+  return blocked === '' ? '' : `${blocked} until the session of ${leaders} ends and a new leader is elected.`;
 }
 
 function describeFailover(events: readonly JournalEvent[], { topic, producers }: Scene): StageCaption {

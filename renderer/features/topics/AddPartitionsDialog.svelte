@@ -62,8 +62,8 @@
     />
     <ul class="consequences">
       <li>
-        About {formatPercent(movedKeyShare(count, Math.max(count, wanted || 0)))} of all keys get another partition. Consumers
-        can read new records of such a key before its old ones.
+        About {formatPercent(movedKeyShare(count, Math.max(count, wanted || 0)))} of all keys will map to a different partition.
+        Consumers can read new records of such a key before its old ones.
       </li>
       <li>Existing records stay in their partitions. Partitions can't be removed again.</li>
     </ul>

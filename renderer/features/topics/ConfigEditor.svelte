@@ -106,7 +106,7 @@
     <h2 class="mono" id="config-name">{config.name}</h2>
     <CloseButton label="Close" onclick={onclose} />
   </header>
-  <p>{topicSettingDescriptions[config.name] ?? config.documentation ?? 'Kafka has no description of it.'}</p>
+  <p>{topicSettingDescriptions[config.name] ?? config.documentation ?? 'No description is available.'}</p>
   <form onsubmit={save} novalidate>
     <Field
       label="Value"
@@ -130,14 +130,14 @@
         look="quiet"
         disabled={config.source !== 'topic' || saving}
         tip={config.source === 'topic' ? undefined : 'Not overridden for this topic'}
-        onclick={() => void reset()}>Back to {inherited?.value ?? 'default'}</Button
+        onclick={() => void reset()}>Reset to {inherited?.value ?? 'default'}</Button
       >
       <Button look="primary" type="submit" disabled={!changed || checking || saving || validationError !== null}
         >{saving ? 'Saving…' : 'Save'}</Button
       >
     </div>
   </form>
-  <h3>Where the value comes from</h3>
+  <h3>Value sources</h3>
   <ol>
     {#each config.synonyms.length > 0 ? config.synonyms : [{ name: config.name, value: config.value, source: config.source }] as synonym, index (index)}
       <li class:wins={index === 0}>

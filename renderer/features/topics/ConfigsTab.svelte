@@ -88,7 +88,7 @@
   {/if}
 {/snippet}
 
-<Toolbar label="Which configs are shown">
+<Toolbar label="Config filters">
   <SearchBox label="Filter configs" value={filter} oninput={(value) => (filter = value)} />
   <Segmented
     label="Configs shown"
@@ -104,7 +104,7 @@
   <div class="refused"><RefusalBox refusal={response.refusal} /></div>
 {:else}
   <SplitPane
-    label="Size of the config's panel"
+    label="Config panel size"
     bind:size
     least={300}
     leastFirst={420}
@@ -123,7 +123,7 @@
         {#snippet empty()}
           {#if response.value}
             <EmptyState title={filter ? `No config matches “${filter}”` : 'No overrides'}>
-              {filter ? 'Names are searched.' : 'Every value comes from the brokers or is Kafka’s default.'}
+              {filter ? 'Only names are searched.' : 'Every value comes from the brokers or is Kafka’s default.'}
             </EmptyState>
           {/if}
         {/snippet}

@@ -177,7 +177,7 @@
         {#each defaultRows as config (config.name)}
           <button
             type="button"
-            data-tip="{topicSettingDescriptions[config.name] ?? ''}&#10;Press to override it"
+            data-tip="{topicSettingDescriptions[config.name] ?? ''}&#10;Click to override it"
             onclick={() => override(config.name, config.value ?? '')}
             ><span class="mono">{config.name}</span>
             <b>{readableConfigValue(config.name, config.value) ?? config.value}</b></button

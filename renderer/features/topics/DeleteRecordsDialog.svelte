@@ -74,7 +74,7 @@
       const which = refusals.length === 1 ? `partition ${names}` : `partitions ${names}`;
       const isOutcomeUnknown = refusals.some(({ code }) => code === 'NO_ANSWER');
       const outcome = isOutcomeUnknown
-        ? `Whether records of ${which} were deleted is not known.`
+        ? `It is unknown whether records of ${which} were deleted.`
         : `No record of ${which} was deleted.`;
       const others = refusals.length < results.length ? ' The records of the others were deleted.' : '';
       const message = `${outcome}${others}`;
@@ -128,11 +128,14 @@
           ? Number.isNaN(wallMs)
             ? 'Choose a time.'
             : found.loading
-              ? 'Looking for the records of that time…'
-              : 'Not known how many records are older.'
+              ? 'Looking up the offsets for that time…'
+              : 'The number of older records is unknown.'
           : `${pluralEstimate(recordCount, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
       </li>
-      <li>Groups with offsets before the new log start continue by their auto.offset.reset. This can't be undone.</li>
+      <li>
+        Groups with offsets before the new log start continue according to their auto.offset.reset. This can't be
+        undone.
+      </li>
     </ul>
   </DialogForm>
 </Dialog>

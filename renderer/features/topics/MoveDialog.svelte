@@ -120,7 +120,7 @@
   async function cancel(some: readonly PartitionView[]): Promise<void> {
     if (!(await send(some.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
     sent = new Map([...sent].filter(([name]) => !some.some((each) => topicPartitionNameOf(each) === name)));
-    note = `${some.length === 1 && some[0] ? topicPartitionNameOf(some[0]) : plural(some.length, 'partition')}: cancelled. The replicas are where they were.`;
+    note = `${some.length === 1 && some[0] ? topicPartitionNameOf(some[0]) : plural(some.length, 'partition')}: cancelled. The original replicas are kept.`;
   }
 
   const columns = $derived<readonly Column<PartitionView>[]>([
@@ -131,7 +131,7 @@
       text: (row) => (isOneTopic ? `${row.partition}` : topicPartitionNameOf(row)),
       keepsEnd: true,
     },
-    { id: 'now', label: 'Now', width: 90, quiet: true, text: (row) => replicaBrokerIds(row).join(', ') },
+    { id: 'now', label: 'Current', width: 90, quiet: true, text: (row) => replicaBrokerIds(row).join(', ') },
     { id: 'wanted', label: 'Replicas on broker', width: 60 + brokers.length * 46, grow: true, cell: wantedCell },
     { id: 'leader', label: 'Preferred leader', width: 150, cell: leaderCell },
   ]);
@@ -189,7 +189,7 @@
     bind:refusal
   >
     {#if moveTarget !== null && 'topics' in moveTarget}
-      <div class="all" role="group" aria-label="Plan for all of them">
+      <div class="all" role="group" aria-label="Plan for all partitions">
         <span>For all:</span>
         <Button
           size="small"
@@ -233,9 +233,10 @@
       {:else}{plural(plan.size, 'partition')}
         {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
         {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
-      {#if tooFew}<span class="degraded">A single replica is lost with its broker.</span>{/if}
+      {#if tooFew}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
       {#if stuck.length > 0}<span class="degraded"
-          >{plural(stuck.length, 'partition')} can’t leave, such as {stuck[0]}: every other broker has it already.</span
+          >{plural(stuck.length, 'partition')} can’t be moved, such as {stuck[0]}: every other broker already has a
+          replica.</span
         >{/if}
     </p>
     {#snippet before()}

@@ -44,7 +44,7 @@
       width: 60,
       cell: epochCell,
       sortBy: (row) => row.leaderEpoch,
-      tip: 'Leader epoch: rises by one with every new leader (exact)',
+      tip: 'Leader epoch: increases by one with each new leader (exact)',
     },
     {
       id: 'replicas',
@@ -77,7 +77,7 @@
       align: 'end',
       text: (row) => formatCount(row.highWatermark),
       sortBy: (row) => row.highWatermark,
-      tip: 'What consumers may read (sampled from the leader)',
+      tip: 'Consumers can read up to this offset (sampled from the leader)',
     },
     {
       id: 'end',

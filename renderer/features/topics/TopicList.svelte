@@ -113,11 +113,11 @@
       align: 'end',
       text: (row) => formatTopicTotal(row, 'records'),
       sortBy: (row) => row.records,
-      tip: 'Log end − log start of all partitions. An estimate: compaction and transaction markers leave holes.',
+      tip: 'Log end − log start of all partitions. An estimate: compaction and transaction markers leave gaps.',
     },
     {
       id: 'size',
-      ...sizeLabelAndTooltip(model.current.facts, "The leaders' logs, without their copies (sampled)"),
+      ...sizeLabelAndTooltip(model.current.facts, 'Size of the leader replicas only (sampled)'),
       width: 96,
       align: 'end',
       text: (row) => formatTopicTotal(row, 'leaderBytes'),
@@ -125,13 +125,13 @@
     },
     {
       id: 'bytes',
-      label: 'With copies',
+      label: 'Total size',
       width: 92,
       align: 'end',
       quiet: true,
       text: (row) => formatTopicTotal(row, 'bytes'),
       sortBy: (row) => row.bytes,
-      tip: 'All replicas together (sampled)',
+      tip: 'Size of all replicas (sampled)',
     },
     {
       id: 'rate',
@@ -209,7 +209,7 @@
     <Button size="small" look="quiet" onclick={() => (marked = new Set())}>Select none</Button>
   </Toolbar>
 {/if}
-<Toolbar label="Which topics are shown">
+<Toolbar label="Topic filters">
   <SearchBox label="Filter topics" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
   <Segmented
     {choices}
@@ -259,7 +259,7 @@
       </EmptyState>
     {:else}
       <EmptyState title="No topics yet">
-        A topic is a log in partitions; each partition has a leader and copies on other brokers.
+        A topic is a log split into partitions. Each partition has a leader and followers on other brokers.
         {#snippet actions()}
           <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
           <StartWorkload />

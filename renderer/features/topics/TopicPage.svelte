@@ -47,12 +47,12 @@
       {
         label: 'Records',
         value: formatTopicTotal(row, 'records'),
-        tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave holes',
+        tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave gaps',
       },
       {
-        ...sizeLabelAndTooltip(model.current.facts, "The leaders' logs, and those of all replicas (sampled)"),
+        ...sizeLabelAndTooltip(model.current.facts, 'Size of the leader replicas, and of all replicas (sampled)'),
         value: formatTopicTotal(row, 'leaderBytes'),
-        note: row.bytes === null ? undefined : `${formatTopicTotal(row, 'bytes')} in all`,
+        note: row.bytes === null ? undefined : `${formatTopicTotal(row, 'bytes')} in total`,
       },
       {
         label: 'In',
@@ -108,7 +108,7 @@
     { kind: 'action', label: 'Generate messages…', run: () => (screen.generateInto = topic) },
     {
       kind: 'action',
-      label: 'Who may write to it',
+      label: 'Show write access',
       run: () => router.go('access', [], { tab: 'acls', on: 'topic', name: topic, may: 'Write' }),
     },
     { kind: 'action', label: 'Move replicas…', run: () => (screen.move = { topics: [topic] }) },
@@ -148,7 +148,7 @@
   {/snippet}
 </PageHead>
 {#if view}
-  <Tiles {tiles} label="Figures of {topic}" />
+  <Tiles {tiles} label="Statistics for {topic}" />
   <Tabs
     label="About {topic}"
     current={tab}

@@ -47,13 +47,13 @@
     { id: 'partition', label: 'Partition', width: 90, cell: partitionCell },
     {
       id: 'leader',
-      label: 'Would lead',
+      label: 'New leader',
       width: 100,
       text: ({ brokerId }) => (brokerId === null ? 'none is up' : `broker ${brokerId}`),
     },
     {
       id: 'end',
-      label: 'Its log ends at',
+      label: 'Its log end',
       width: 110,
       align: 'end',
       text: ({ logEndOffset }) => (logEndOffset === null ? unknown : formatCount(logEndOffset)),
@@ -102,7 +102,7 @@
   >
     {#if response.refusal}<RefusalBox refusal={response.refusal} />{/if}
     <div class="table" style:height="min(40vh, {30 + 28 * Math.max(1, losses.length)}px)">
-      <DataTable rows={losses} {columns} keyOf={(row) => row.partition} label="What may be lost">
+      <DataTable rows={losses} {columns} keyOf={(row) => row.partition} label="Possible data loss">
         {#snippet empty()}
           {#if response.loading}<p class="none">Comparing the replicas’ logs…</p>
           {:else if response.value}<p class="none">Every partition has a leader again.</p>{/if}
@@ -114,7 +114,7 @@
         {#if chosen.length > 0}{describeTotalElectionLoss(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
             (each) => countRecordsAtRisk(each) !== 0,
           )
-            ? ', also records that were acknowledged with acks=all'
+            ? ', including records that were acknowledged with acks=all'
             : ''}.{/if}
       </li>
       <li>An in-sync replica that returns later truncates its log to match the new leader’s.</li>

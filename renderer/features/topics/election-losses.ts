@@ -11,7 +11,7 @@ export function countRecordsAtRisk({ logEndOffset, lastEndOffset }: UncleanElect
 export function formatElectionLoss(loss: UncleanElectionPrediction): string {
   if (loss.brokerId === null) return '';
   const lost = countRecordsAtRisk(loss);
-  return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
+  return lost === null ? 'unknown' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */

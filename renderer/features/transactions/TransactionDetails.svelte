@@ -86,7 +86,7 @@
           value: `id ${transaction.producerId}, epoch ${transaction.producerEpoch}`,
         },
         {
-          key: 'Begun',
+          key: 'Started',
           value: transaction.startedWallMs === null ? unknown : formatTimestamp(transaction.startedWallMs),
         },
         { key: 'Timeout', value: formatPeriod(transaction.timeoutMs) },
@@ -130,7 +130,7 @@
             label: 'Stable',
             width: 78,
             align: 'end',
-            tip: 'The last stable offset: read_committed consumers end here',
+            tip: 'The last stable offset: read_committed consumers stop here',
             text: (row) => formatCount(row.lastStableOffset),
           },
           { id: 'held', label: 'Blocked', width: 70, align: 'end', text: (row) => formatCount(heldBack(row)) },
@@ -141,10 +141,10 @@
       <p class="missing">Some leaders did not report: {problem}.</p>
     {/each}
   {/if}
-  <PanelHead title="Last events" />
+  <PanelHead title="Recent events" />
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <ol tabindex="0" aria-label="Last events of the transaction">
+  <ol tabindex="0" aria-label="Recent events of the transaction">
     {#each events as event (event.id)}
       <li>
         <time>{formatTimestamp(event.wallMs)}</time>
@@ -162,9 +162,9 @@
   <DialogForm
     onsubmit={fence}
     onclose={() => (isConfirmingFence = false)}
-    submit="Fence it"
+    submit="Fence producer"
     submitting="Fencing…"
-    close="Leave it"
+    close="Cancel"
     danger
   >
     <ul class="consequences">

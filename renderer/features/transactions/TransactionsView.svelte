@@ -103,7 +103,7 @@
     oninput={(value) => router.setQuery({ q: value })}
   />
   <Segmented
-    label="Which"
+    label="Transactions shown"
     choices={[
       { value: 'all', label: 'All', ...(list.value ? { count: formatCount(all.length) } : {}) },
       { value: 'open', label: 'Open', ...(list.value ? { count: formatCount(openCount) } : {}) },
@@ -122,7 +122,7 @@
     >
   {/if}
   <span class="space"></span>
-  <Button size="small" onclick={() => (hangingOpen = true)}>Find hanging ones…</Button>
+  <Button size="small" onclick={() => (hangingOpen = true)}>Find hanging…</Button>
 </Toolbar>
 {#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
 {#if lanes.length > 0}
@@ -134,12 +134,12 @@
       tickText={(second) => (second === windowMs / 1000 ? 'now' : `${windowMs / 1000 - second} s ago`)}
     />
     {#if lanes.length > lanesMax}
-      <p class="caption">{lanes.length - lanesMax} more ids were busy in this minute.</p>
+      <p class="caption">{lanes.length - lanesMax} more ids were active in the last minute.</p>
     {/if}
   </div>
 {/if}
 <SplitPane
-  label="Width of the details"
+  label="Details panel width"
   bind:size={detailsWidth}
   least={340}
   leastFirst={420}
@@ -205,7 +205,7 @@
           label: 'Epoch',
           width: 64,
           align: 'end',
-          tip: 'Rises with every transaction (version 2) or every new process (version 1); older epochs are fenced',
+          tip: 'Increases with every transaction (version 2) or every new process (version 1); older epochs are fenced',
           text: (row) => String(row.producerEpoch),
           sortBy: (row) => row.producerEpoch,
         },
@@ -222,17 +222,17 @@
     >
       {#snippet empty()}
         {#if all.length > 0}
-          <EmptyState title={shown === 'open' && text === '' ? 'Nothing is open' : 'No transactional id matches'}>
+          <EmptyState title={shown === 'open' && text === '' ? 'No open transactions' : 'No transactional id matches'}>
             {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>Show all</Button
               >{/snippet}
           </EmptyState>
         {:else if list.value}
           {#if model.current.facts.external}<EmptyState title="No visible transactions"
               >The coordinators report no transactions that this user may describe.</EmptyState
-            >{:else}<EmptyState title="No transaction yet">
+            >{:else}<EmptyState title="No transactions yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills
               “Exactly once” and “A zombie process resumes” show some.
-              {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>To the drills</Button
+              {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>Go to drills</Button
                 >{/snippet}
             </EmptyState>{/if}
         {/if}

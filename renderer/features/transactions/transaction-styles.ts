@@ -7,7 +7,8 @@ const stylesByState: Readonly<Record<string, StatusStyle>> = {
     word: 'Open',
     shape: 'half',
     tone: 'degraded',
-    meaning: 'Records were written, and the outcome is open. Consumers with read_committed wait at the first of them.',
+    meaning:
+      'Records were written, but not yet committed or aborted. Consumers with read_committed wait at the first of them.',
   },
   PrepareCommit: {
     word: 'Committing',
@@ -45,7 +46,7 @@ const stylesByState: Readonly<Record<string, StatusStyle>> = {
     tone: 'muted',
     meaning: 'The producer has a new epoch and no transaction yet.',
   },
-  Dead: { word: 'Forgotten', shape: 'ring', tone: 'muted', meaning: 'The id has expired.' },
+  Dead: { word: 'Expired', shape: 'ring', tone: 'muted', meaning: 'The id has expired.' },
 };
 
 export function transactionStatusStyle(state: string): StatusStyle {

@@ -188,7 +188,7 @@
     {#if usesSasl(draft.protocol)}<LoginFields {draft} />{/if}
     {#if usesTls(draft.protocol)}
       <PemField
-        label="Authority"
+        label="CA certificate"
         hint="PEM, PKCS #12 or JKS; empty: this machine’s"
         bind:value={draft.authority}
         {draft}

@@ -52,7 +52,7 @@
   });
 </script>
 
-<section aria-label="Test of the connection">
+<section aria-label="Connection test">
   {#if refusal}<RefusalBox {refusal} />{/if}
   <ol>
     {#each steps as step, index (index)}

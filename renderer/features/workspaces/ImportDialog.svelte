@@ -27,7 +27,7 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="Import a cluster"
-  description="A file that “Export as a file” wrote. It holds settings, never data or passwords."
+  description="Use a file created by “Export as a file”. It contains settings, never data or passwords."
   width={520}
 >
   <DialogForm
@@ -43,14 +43,14 @@
         <input {...props} type="file" accept=".json" onchange={(event) => void take(event.currentTarget.files)} />
       {/snippet}
     </Field>
-    <Field label="Content" hint="or pasted here">
+    <Field label="Content" hint="or paste it here">
       {#snippet control(props)}
         <textarea {...props} class="mono" rows="8" bind:value={text} spellcheck="false"></textarea>
       {/snippet}
     </Field>
     <Field
       label="Name"
-      hint="empty: the one in the file"
+      hint="empty: use the file’s cluster name"
       error={refusal?.code === 'NAME_TAKEN' ? refusal.message : null}
     >
       {#snippet control(props)}

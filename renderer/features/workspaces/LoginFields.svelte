@@ -50,9 +50,9 @@
     value={draft.source}
     onchange={(value) => (draft.source = value)}
     meaning={isAws && draft.source === 'environment'
-      ? 'AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, as Highwater was started with.'
+      ? 'AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, from Highwater’s environment.'
       : draft.source === 'file' && !isAws
-        ? 'Read when it connects: the secret alone, or a client.properties with the login.'
+        ? 'Read on each connect. The file contains only the secret, or is a client.properties with the login.'
         : undefined}
   />
 </div>
@@ -99,7 +99,7 @@
 {/if}
 {#if isAws}
   {#if draft.source === 'form'}
-    <Field label="Session token" hint="of temporary keys">
+    <Field label="Session token" hint="for temporary credentials">
       {#snippet control(props)}
         <input {...props} type="password" bind:value={draft.sessionToken} autocomplete="new-password" />
       {/snippet}

@@ -96,6 +96,6 @@
       {/snippet}
     </Field>
   {:else}
-    <p class="note wide">Changes of this registry apply to {formatList(chosen.usedBy)}, too.</p>
+    <p class="note wide">Changes to this registry apply to {formatList(chosen.usedBy)}, too.</p>
   {/if}
 {/if}

@@ -84,7 +84,7 @@
   </div>
   {#if service.hasOwnTls}
     <PemField
-      label="{noun} authority"
+      label="{noun} CA certificate"
       hint="empty: this machine’s"
       bind:value={service.authority}
       {draft}

@@ -99,13 +99,13 @@
       { key: 'Timing', value: settings.profile, tip: profileDescriptions[settings.profile] },
       {
         key: 'First port',
-        value: settings.port === null ? 'chosen at the first start' : `${settings.port}`,
+        value: settings.port === null ? 'assigned at first start' : `${settings.port}`,
         mono: true,
       },
       ...racks,
       ...(settings.advertise === undefined
         ? []
-        : [{ key: 'Address for others', value: settings.advertise, mono: true }]),
+        : [{ key: 'Advertised address', value: settings.advertise, mono: true }]),
       ...(dataDir === null ? [] : [{ key: 'Directory', value: dataDir, mono: true }]),
     ];
   });
@@ -168,7 +168,7 @@
     {/if}
     {#if now.length > 0}
       <div>
-        <h3>Now</h3>
+        <h3>Status</h3>
         <KeyValueList entries={now} keyWidth={110} />
       </div>
     {/if}

@@ -21,7 +21,7 @@
     { id: 'name', label: 'Cluster', width: 190, grow: true, cell: nameCell, sortBy: (row) => row.name.toLowerCase() },
     {
       id: 'environment',
-      label: 'Where',
+      label: 'Location',
       width: 120,
       cell: environmentCell,
       sortBy: (row) => environmentBadge(row).word,
@@ -72,7 +72,7 @@
       align: 'end',
       quiet: true,
       text: portText,
-      tip: 'Where clients reach the first broker, on 127.0.0.1',
+      tip: 'Client port of the first broker on 127.0.0.1',
     },
   ];
 

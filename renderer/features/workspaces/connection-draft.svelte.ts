@@ -293,7 +293,7 @@ export class ConnectionDraft {
     if (config.mechanism === 'AWS_MSK_IAM' && config.user === null) {
       this.source = 'file';
       this.profile = config.awsProfile ?? '';
-      left.push('Name the file with your AWS profile, or choose where the access key comes from.');
+      left.push('Specify the file that contains your AWS profile, or choose where the access key comes from.');
     }
     this.authority = config.authority ?? this.authority;
     this.certificate = config.certificate ?? this.certificate;

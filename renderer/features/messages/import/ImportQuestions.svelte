@@ -14,8 +14,8 @@
 
 {#if questions.includes('head')}
   <div class="question" role="group" aria-label="First line">
-    <p>Does the first line, <span class="mono">{firstLine.slice(0, 80)}</span>, name the columns?</p>
-    <Button size="small" onclick={() => onanswer({ head: true })}>It names the columns</Button>
+    <p>Is the first line, <span class="mono">{firstLine.slice(0, 80)}</span>, a header row?</p>
+    <Button size="small" onclick={() => onanswer({ head: true })}>It is a header row</Button>
     <Button size="small" onclick={() => onanswer({ head: false })}>It is a record</Button>
   </div>
 {/if}

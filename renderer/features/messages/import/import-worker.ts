@@ -98,7 +98,7 @@ async function next(job: number): Promise<void> {
 function messageOf(error: unknown): string {
   const name = error instanceof DOMException ? error.name : '';
   if (name === 'NotReadableError' || name === 'NotFoundError') {
-    return 'The file has changed or is gone since it was chosen. Choose it again.';
+    return 'The file was changed or removed after you selected it. Select it again.';
   }
   return errorMessage(error);
 }

@@ -81,7 +81,7 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="Clone {workspace.name} to a local cluster"
-  description="Copies brokers, topics, schemas and groups. {workspace.name} is only read."
+  description="Copies brokers, topics, schemas and groups. {workspace.name} is not modified."
   width={withRecords ? 760 : 600}
 >
   <DialogForm
@@ -99,7 +99,7 @@
         <input {...props} type="text" bind:value={name} maxlength="60" spellcheck="false" autocomplete="off" />
       {/snippet}
     </Field>
-    <Field label="Topics" hint="like orders, payments-*">
+    <Field label="Topics" hint="e.g. orders, payments-*">
       {#snippet control(props)}
         <input {...props} type="text" bind:value={topics} placeholder="all" spellcheck="false" autocomplete="off" />
       {/snippet}
@@ -125,7 +125,7 @@
     {:else if slice === 'time'}<NumberField label="Hours back" min={0} step="any" required bind:value={hours} />
     {:else}<div></div>{/if}
     {#if withRecords}
-      <Field label="Filter" hint="like value.amount > 100">
+      <Field label="Filter" hint="e.g. value.amount > 100">
         {#snippet control(props)}
           <input {...props} class="mono" type="text" bind:value={expression} spellcheck="false" autocomplete="off" />
         {/snippet}

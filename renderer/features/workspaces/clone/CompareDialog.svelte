@@ -67,7 +67,7 @@
           </select>
         {/snippet}
       </Field>
-      <Field label="Topics" hint="like orders, payments-*">
+      <Field label="Topics" hint="e.g. orders, payments-*">
         {#snippet control(props)}
           <input {...props} type="text" bind:value={topics} placeholder="all" spellcheck="false" autocomplete="off" />
         {/snippet}

@@ -68,7 +68,7 @@
       >
     </div>
   {/each}
-  {#if taken !== null}<span class="lost" role="alert">There is an entry “{taken}” already.</span>{/if}
+  {#if taken !== null}<span class="lost" role="alert">The entry “{taken}” already exists.</span>{/if}
   <span><Button size="small" onclick={add}><Plus size={13} /> Entry of {label}</Button></span>
 </div>
 

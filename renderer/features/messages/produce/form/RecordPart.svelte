@@ -39,12 +39,12 @@
   <div class="end">
     {#if member !== undefined && field.absent !== null}
       <IconButton
-        label="Leave out {nameIn(field.name)}"
-        tip="Leave it out: {field.absent}"
+        label="Omit {nameIn(field.name)}"
+        tip="Omit this field: {field.absent}"
         onclick={() => set(field, undefined)}><X size={13} /></IconButton
       >
     {:else if member === undefined && field.type.kind === 'text' && field.type.isFree}
-      <IconButton label="Set {nameIn(field.name)} to an empty text" tip="An empty text" onclick={() => set(field, '')}
+      <IconButton label="Set {nameIn(field.name)} to an empty string" tip="Empty string" onclick={() => set(field, '')}
         ><span class="mono">""</span></IconButton
       >
     {/if}
