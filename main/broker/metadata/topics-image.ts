@@ -13,9 +13,9 @@ export const noLeader = -1;
 /** The special leader id that means "no change" in a PartitionChangeRecord. */
 export const leaderUnchanged = -2;
 /** The reserved directory ids (KIP-858). */
-export const unassignedDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAA';
-export const lostDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAQ';
-export const migratingDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAg';
+export const migratingDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAA';
+export const unassignedDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAQ';
+export const lostDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAg';
 
 /** 0 means recovered. 1 means that the leader was elected uncleanly and is still recovering (KIP-704). */
 export type LeaderRecoveryState = 0 | 1;
