@@ -48,3 +48,16 @@ it('rolling back a tombstone restores the pending transactional offset that the 
   store.commitUpTo(12);
   expect(committedOffsetOf(store)).toBe(5);
 });
+
+it('keeps an offset that was committed between two deletions when the second deletion is reverted', () => {
+  const store = new OffsetStore();
+  store.isTracking = true;
+  store.set('billing', 'orders', 0, null, 10);
+  addPending(store, 1, 5, 11);
+  store.endTransaction(1, 'COMMIT', 12);
+  store.set('billing', 'orders', 0, null, 13);
+  store.commitUpTo(11);
+  store.revertFrom(13);
+  store.commitUpTo(13);
+  expect(committedOffsetOf(store)).toBe(5);
+});

@@ -10,6 +10,8 @@ type Entry = {
   /** The log offset of the `__consumer_offsets` record that set `newest`. */
   newestOffset: number;
   committed: OffsetAndMetadata | null;
+  /** The number of unreplicated changes that refer to this entry. The entry must be kept until there are none. */
+  changeCount: number;
 };
 
 type Change = {
@@ -92,6 +94,7 @@ export class OffsetStore {
       const before = { before: entry.newest, beforeOffset: entry.newestOffset, removedPending };
       assert(offset >= (this.#changes.at(-1)?.offset ?? 0), `offsets of ${groupId} change out of order at ${offset}`);
       this.#changes.push({ offset, groupId, topic, partition, entry, value, ...before });
+      entry.changeCount++;
     }
     entry.newest = value;
     entry.newestOffset = recordOffset;
@@ -112,6 +115,7 @@ export class OffsetStore {
       if (change.offset >= offset) break;
       count++;
       change.entry.committed = change.value;
+      change.entry.changeCount--;
       groups.add(change.groupId);
       this.#dropIfEmpty(change.groupId, change.topic, change.partition, change.entry);
     }
@@ -128,10 +132,9 @@ export class OffsetStore {
       for (const [producerId, pending] of change.removedPending ?? []) {
         this.setPending(producerId, groupId, topic, partition, pending);
       }
+      entry.changeCount--;
+      this.#dropIfEmpty(groupId, topic, partition, entry);
       change = this.#changes.at(-1);
-      // An earlier uncommitted change may still refer to this entry, so drop an empty entry only when no changes
-      // remain.
-      if (change === undefined) this.#dropIfEmpty(groupId, topic, partition, entry);
     }
   }
 
@@ -200,14 +203,14 @@ export class OffsetStore {
     const partitions = child(child(this.#groups, groupId), topic);
     let entry = partitions.get(partition);
     if (entry === undefined) {
-      entry = { newest: null, newestOffset: -1, committed: null };
+      entry = { newest: null, newestOffset: -1, committed: null, changeCount: 0 };
       partitions.set(partition, entry);
     }
     return entry;
   }
 
   #dropIfEmpty(groupId: string, topic: string, partition: number, entry: Entry): void {
-    if (entry.newest !== null || entry.committed !== null) return;
+    if (entry.newest !== null || entry.committed !== null || entry.changeCount > 0) return;
     const topics = this.#groups.get(groupId);
     const partitions = topics?.get(topic);
     if (partitions?.get(partition) !== entry) return;
