@@ -86,7 +86,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await details.getByRole('button', { name: 'Response', exact: true }).click();
   await expect(details.getByRole('treeitem', { name: /^errorCode 0 no error/ })).toBeVisible();
   await details.getByRole('switch', { name: 'Bytes' }).click();
-  await expect(details.getByRole('region', { name: /^Bytes of the answer/ })).toBeVisible();
+  await expect(details.getByRole('region', { name: /^Bytes of the response/ })).toBeVisible();
   await expectAccessible(page);
 
   // Kill the leader and restart it as a follower. Then move leadership back with a preferred election, so that the

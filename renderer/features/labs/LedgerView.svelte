@@ -60,7 +60,7 @@
           {
             id: 'attempts',
             label: 'Attempts',
-            width: 56,
+            width: 76,
             align: 'end',
             text: ({ sending }) => String(sending?.attempts ?? unknown),
             sortBy: ({ sending }) => sending?.attempts ?? null,

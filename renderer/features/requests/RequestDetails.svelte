@@ -41,6 +41,7 @@
   });
 
   let side = $state<'request' | 'answer'>('request');
+  const sideName = $derived(side === 'answer' ? 'response' : 'request');
   let withBytes = $state(false);
   let pointed = $state.raw<MessageField | null>(null);
   let hexHeight = $state(Math.round(innerHeight * 0.16));
@@ -61,7 +62,7 @@
 
 {#snippet bytes()}
   {#if frame}
-    <HexView bytes={frame.bytes} isMissing={frame.isMissing} label="Bytes of the {side}" marked={pointed} />
+    <HexView bytes={frame.bytes} isMissing={frame.isMissing} label="Bytes of the {sideName}" marked={pointed} />
   {/if}
 {/snippet}
 
@@ -164,7 +165,11 @@
     >
       {#snippet first()}
         {#key `${id} ${side}`}
-          <MessageTree fields={message.fields} label="Fields of the {side}" onpoint={(field) => (pointed = field)} />
+          <MessageTree
+            fields={message.fields}
+            label="Fields of the {sideName}"
+            onpoint={(field) => (pointed = field)}
+          />
         {/key}
         {#if message.endsEarly}<p class="note caption">The message is too long and was truncated.</p>{/if}
       {/snippet}
