@@ -44,7 +44,7 @@ function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogReconc
     const isOurs =
       topic?.name === each.topic && topic.partitions.get(each.partition)?.replicas.includes(nodeId) === true;
     if (isOurs) continue;
-    log(`${each.name} is not assigned to this broker any more: deleting ${each.directory}`);
+    log(`${each.name} is no longer assigned to this broker: deleting ${each.directory}`);
     const directory = logs.directoryOf(each);
     try {
       if (directory?.futures.get(each.name) === each) directory.deleteFuture(each.topic, each.partition);

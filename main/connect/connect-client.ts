@@ -124,7 +124,7 @@ export class ConnectClient {
 
   async #tryWorkers(request: ConnectRequest): Promise<string | ConnectRequestFailure> {
     const urls = this.endpoint.urls.toSorted((a, b) => Number(b === this.#preferred) - Number(a === this.#preferred));
-    const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect responds too slowly', 'try again');
+    const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect is responding too slowly', 'try again');
     let failure: ConnectRequestFailure = { kind: 'unavailable', error: late };
     for (const url of urls) {
       if (!this.hasTime(request.deadlineMs)) break;

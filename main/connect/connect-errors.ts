@@ -44,10 +44,10 @@ export function classifyErrorResponse(status: number, body: string, host: string
   });
   const code = `CONNECT_${status}`;
   if (status === 401 || status === 403) {
-    const text = status === 401 ? `${host} rejected the login` : (message ?? `${host} denies this request`);
+    const text = status === 401 ? `${host} rejected the login` : (message ?? `${host} denied this request`);
     return failure('final', code, text, 'check the login in the Kafka Connect settings, and its permissions');
   }
-  if (status === 429) return failure('final', code, `${host} limits the request rate`, 'try again later');
+  if (status === 429) return failure('final', code, `${host} is limiting the request rate`, 'try again later');
   if (status === 503) return failure('unavailable', code, message ?? `${host} is not available`);
   if (status === 502 || status === 504) return failure('uncertain', code, `the proxy at ${host} returned ${status}`);
   if (message === null) {
@@ -84,7 +84,7 @@ export function classifyNetworkError(error: NetworkError): ConnectRequestFailure
   const advice = 'check that the workers are running and that their addresses are correct';
   return {
     kind: isUnsent ? 'unavailable' : 'uncertain',
-    error: new ClusterError('CONNECT_UNREACHABLE', `Kafka Connect does not respond: ${error.message}`, advice, error),
+    error: new ClusterError('CONNECT_UNREACHABLE', `Kafka Connect is not responding: ${error.message}`, advice, error),
   };
 }
 

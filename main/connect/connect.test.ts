@@ -53,7 +53,7 @@ describe('connector state', () => {
     ['paused with a failed task', 'degraded', 'IllegalStateException: no table orders'],
     ['connector failed', 'failed', 'ConnectException: Connection refused'],
     ['a record that the converter cannot read', 'failed', "JsonParseException: Unrecognized token 'line'"],
-    ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker runs'],
+    ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker is running'],
   ])('the recorded connector status "%s" is shown as %s, with a reason', async (note, state, reason) => {
     worker.connector('db').status = findRecordedExchange<RecordedConnectorStatus>(note).body;
     worker.connector('db').info.tasks = [];
@@ -335,7 +335,7 @@ test('the connection test of a secured worker reports a missing CA certificate o
   const tls = { authority: authority.certificate, certificate: null };
   const messageOf = async (access: ConnectSettingsWithSecrets) =>
     (await testConnectWorkers({ ...access, ...environment }))[0]?.message;
-  expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that authority to the worker’s certificates');
+  expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that CA to the worker’s certificates');
   expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('rejected the login');
   const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');
   expect(await messageOf(access)).toBe('Kafka Connect 4.3.1, 8 connectors');

@@ -45,7 +45,7 @@ export function serializeConnectorOffsets(
       throw new ClusterError(
         'BAD_OFFSET',
         `the offset of ${given} is not a JSON object`,
-        'keep the format of the others',
+        'use the same format as the other offsets',
       );
     }
     return `{"partition":${partition},"offset":${offset ?? 'null'}}`;

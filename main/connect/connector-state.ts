@@ -113,7 +113,7 @@ function deriveState(
   if (unassigned.length > 0) {
     const count = unassigned.filter(({ task }) => task !== null).length;
     const what = count === 0 ? 'the connector' : `${count} of ${tasks.length} tasks`;
-    return { state: 'unassigned', reason: `No worker runs ${what}.` };
+    return { state: 'unassigned', reason: `No worker is running ${what}.` };
   }
   if (inState('PAUSED').length === all.length) return { state: 'paused', reason: null };
   if (inState('RUNNING').length === all.length) {

@@ -136,7 +136,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
         least: 0,
         // Packet loss is limited to 99 %. For 100 %, use a `cut` fault.
         most: 0.99,
-        name: 'the share of lost segments',
+        name: 'the percentage of lost segments',
       },
     },
     state: ({ share }) => `loses ${formatRounded(share * 100)} % of segments`,

@@ -6,7 +6,7 @@ const problemsOf = (name: string, value: string) =>
 
 test('an unknown config gives a warning with the closest known name', () => {
   expect(problemsOf('log.retention', '5')).toEqual([
-    'warning: Kafka knows no broker config log.retention and ignores it; did you mean log.retention.ms?',
+    'warning: Kafka does not recognize broker config log.retention and ignores it; did you mean log.retention.ms?',
   ]);
   expect(problemsOf('log.retention.ms', '5')).toEqual([]);
 });

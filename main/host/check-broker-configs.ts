@@ -37,7 +37,11 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
       const near = findClosestName(name, [...brokerConfigs.keys()]);
       const suggestion = near === null ? '' : `; did you mean ${near}?`;
       return [
-        { name, message: `Kafka knows no broker config ${name} and ignores it${suggestion}`, severity: 'warning' },
+        {
+          name,
+          message: `Kafka does not recognize broker config ${name} and ignores it${suggestion}`,
+          severity: 'warning',
+        },
       ];
     }
     const message = findConfigValueError(definition, value);

@@ -227,7 +227,7 @@ test('enables TCP keep-alive on connections to brokers', async () => {
 test('reports an unsupported API by name, without claiming that the cluster is too old', async () => {
   const client = createClients().clientsOf({ bootstrap: await startBroker(), protocol: 'PLAINTEXT' })();
   await client.refresh([]);
-  const message = 'this cluster does not offer DescribeLogDirs';
+  const message = 'this cluster does not support DescribeLogDirs';
   await expect(client.sendToAny(describeLogDirsApi, { topics: null })).rejects.toThrow(message);
   await expect(client.send(1, describeLogDirsApi, { topics: null })).rejects.toThrow(message);
 });

@@ -336,8 +336,8 @@ function explainUnreachable(error: unknown): unknown {
   const reason = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   return new ClusterError(
     error.code,
-    `no broker responds${reason}`,
-    'test the connection in its settings: the test names the cause',
+    `no broker is responding${reason}`,
+    'test the connection in its settings to find the cause',
     error,
   );
 }

@@ -159,7 +159,7 @@ test('fills in the connection form, including the CA certificate and schema regi
   await form.getByLabel('Share it as').fill('payments');
   await form.getByRole('button', { name: 'Test', exact: true }).click();
   await expect(form.getByRole('status')).toContainText('can use cluster');
-  await expect(form).toContainText(`the registry responds at ${registryUrl}`);
+  await expect(form).toContainText(`the registry is reachable at ${registryUrl}`);
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Pasted')).toContainText('Connected');
   await fetch(`${theirs.ready.schemaRegistryUrl ?? ''}/subjects/invoices-value/versions`, {
@@ -178,7 +178,7 @@ test('fills in the connection form, including the CA certificate and schema regi
   await form.getByLabel('Bootstrap').fill(theirs.ready.bootstrap);
   await form.getByLabel('Shared registry').selectOption({ label: `payments: ${registryUrl}` });
   await form.getByRole('button', { name: 'Test', exact: true }).click();
-  await expect(form).toContainText(`the registry responds at ${registryUrl}`);
+  await expect(form).toContainText(`the registry is reachable at ${registryUrl}`);
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Second')).toContainText('Connected');
   await clusters.choose('Second', 'Disconnect');

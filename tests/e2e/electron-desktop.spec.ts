@@ -210,7 +210,7 @@ test('shows an error box with advice and exits when the data directory is unusab
   });
   expect(await failing.exited).toBe(1);
   expect(failing.output()).toContain('[error box] Highwater could not start the cluster');
-  expect(failing.output()).toContain('give a directory that you own with --data');
+  expect(failing.output()).toContain('specify a directory that you own with --data');
 });
 
 test('offers free ports when the cluster’s ports are in use', async () => {

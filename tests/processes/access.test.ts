@@ -117,7 +117,7 @@ test('the cluster refuses to start if super.users omits the principal of its own
     'super.users=User:admin',
   );
   expect(failed.code).not.toBe(0);
-  expect(failed.stderr + failed.stdout).toContain('super.users does not name User:ANONYMOUS');
+  expect(failed.stderr + failed.stdout).toContain('super.users does not include User:ANONYMOUS');
 });
 
 test('authenticated users can do exactly what their ACLs allow', async () => {

@@ -38,6 +38,6 @@ export function checkReplicaMemoryLimit(view: ControllerDecisionContext, newRepl
   if (each <= replicasMax) return;
   throw new ApiError(
     ErrorCode.POLICY_VIOLATION,
-    `Each broker would hold ${each} replicas, and has memory for about ${replicasMax}. Delete topics, add brokers, or allow them more memory (NODE_OPTIONS=--max-old-space-size=MB).`,
+    `Each broker would hold ${each} replicas, but has memory for only about ${replicasMax}. Delete topics, add brokers, or allow them more memory (NODE_OPTIONS=--max-old-space-size=MB).`,
   );
 }

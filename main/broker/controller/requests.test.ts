@@ -85,7 +85,7 @@ describe('CreateTopics', () => {
     expect(cluster.create({ name: 'a', numPartitions: 9 }).code).toBe(0);
     const { code, message } = cluster.create({ name: 'b', numPartitions: 3 });
     expect(code).toBe(ErrorCode.POLICY_VIOLATION);
-    expect(message).toMatch(/^Each broker would hold \d+ replicas, and has memory for about 10\. Delete topics/);
+    expect(message).toMatch(/^Each broker would hold \d+ replicas, but has memory for only about 10\. Delete topics/);
     expect(cluster.create({ name: 'c', numPartitions: 1 }).code).toBe(0);
   });
 

@@ -38,14 +38,14 @@ export function setUpAccessControl({
   // needs that listener to fetch the ACLs in the first place.
   if (!superUsers.has(toControllers)) {
     throw new StartupError(
-      `super.users does not name ${toControllers}, the principal that the nodes use to connect to each other`,
+      `super.users does not include ${toControllers}, the principal that the nodes use to connect to each other`,
       `add it: super.users=${toControllers};User:admin`,
     );
   }
   if (!superUsers.has(toBrokers)) {
     log.log(
       'WARN',
-      `super.users does not name ${toBrokers}, the inter-broker principal: an ACL must grant it CLUSTER_ACTION`,
+      `super.users does not include ${toBrokers}, the inter-broker principal: an ACL must grant it CLUSTER_ACTION`,
     );
   }
   return access;

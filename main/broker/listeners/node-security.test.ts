@@ -85,7 +85,7 @@ describe('nodes that authenticate to each other with SASL', () => {
         listener: 'CONTROLLER',
         peer,
         reason: expect.stringMatching(
-          /refuses the login: Authentication failed: Invalid username or password/,
+          /rejected the login: Authentication failed: Invalid username or password/,
         ) as string,
       })),
     );

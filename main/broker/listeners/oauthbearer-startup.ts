@@ -35,7 +35,7 @@ export function createOauthbearerMechanism(startup: OauthbearerSetupOptions): Sa
   const { sessionMsMax, log } = startup;
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';
   if (handler !== '' && handler !== validatorClass) {
-    const advice = `leave it out for unsecured tokens, or set it to ${validatorClass}`;
+    const advice = `omit it for unsecured tokens, or set it to ${validatorClass}`;
     throw new StartupError(`sasl.server.callback.handler.class: ${handler} is not supported`, advice);
   }
   const validate = handler === '' ? unsecured(startup) : signed(startup);

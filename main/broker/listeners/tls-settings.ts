@@ -71,7 +71,7 @@ function identityOf(reader: ListenerSettingReader): TlsIdentity {
   }
   if (location !== null && (key !== null || chain !== null)) {
     const message = 'Both SSL key store location and separate private key are specified.';
-    reader.fail('ssl.keystore.location', message, 'leave one of them out');
+    reader.fail('ssl.keystore.location', message, 'remove one of them');
   }
   if (location === null) {
     if (chain === null)
@@ -96,7 +96,7 @@ function storedIdentity(reader: ListenerSettingReader, storePassword: string): T
   if (key === undefined) {
     reader.fail(
       'ssl.keystore.location',
-      'holds no private key',
+      'contains no private key',
       'check with keytool -list that it is not a trust store',
     );
   }
@@ -155,7 +155,7 @@ function readTrustedCertificates(reader: ListenerSettingReader): string | null {
   if (certificates === null && location === null) {
     if (password === null) return null;
     const message = 'SSL trust store is not specified, but trust store password is specified.';
-    reader.fail('ssl.truststore.location', message, 'set it, or leave the password out');
+    reader.fail('ssl.truststore.location', message, 'set it, or remove the password');
   }
   const type = storeType(reader, 'ssl.truststore');
   if (type !== 'PEM') {
@@ -166,15 +166,15 @@ function readTrustedCertificates(reader: ListenerSettingReader): string | null {
     const trusted = listTrustedCertificates(keyStore(reader, 'ssl.truststore'));
     if (trusted.length > 0) return trusted.map((each) => encodePem('CERTIFICATE', each)).join('');
     const advice = 'add one with keytool -importcert; a PKCS12 store needs ssl.truststore.password';
-    reader.fail('ssl.truststore.location', 'holds no trusted certificate', advice);
+    reader.fail('ssl.truststore.location', 'contains no trusted certificate', advice);
   }
   if (password !== null) {
     const message = 'SSL trust store password cannot be specified for PEM format.';
-    reader.fail('ssl.truststore.password', message, 'leave it out');
+    reader.fail('ssl.truststore.password', message, 'remove it');
   }
   if (certificates !== null && location !== null) {
     const message = 'Both SSL trust store location and separate trust certificates are specified.';
-    reader.fail('ssl.truststore.location', message, 'leave one of them out');
+    reader.fail('ssl.truststore.location', message, 'remove one of them');
   }
   return certificates ?? Buffer.from(reader.file('ssl.truststore.location')).toString('utf8');
 }
@@ -205,7 +205,7 @@ const contextProtocols: readonly string[] = [...versions, ...oldVersions, 'TLS',
 function versionsOf(reader: ListenerSettingReader): Pick<TlsSettings, 'oldestVersion' | 'newestVersion'> {
   const protocol = reader.text('ssl.protocol') ?? '';
   if (!contextProtocols.includes(protocol)) {
-    reader.fail('ssl.protocol', `${protocol} SSLContext not available`, 'leave it out, or set it to TLSv1.3');
+    reader.fail('ssl.protocol', `${protocol} SSLContext not available`, 'remove it, or set it to TLSv1.3');
   }
   const setting = 'ssl.enabled.protocols';
   const enabled = reader.list(setting);

@@ -147,12 +147,12 @@ describe('starting a TLS listener with invalid settings', () => {
     [
       'with a trust store as the key store',
       () => ({ 'ssl.keystore.location': store('trust.jks'), 'ssl.keystore.password': 'secret' }),
-      /^ssl.keystore.location: holds no private key/,
+      /^ssl.keystore.location: contains no private key/,
     ],
     [
       'with a trust store that has no trusted certificate',
       () => ({ ...pem, 'ssl.truststore.location': store('trust.p12') }),
-      /^ssl.truststore.location: holds no trusted certificate; .* needs ssl.truststore.password/,
+      /^ssl.truststore.location: contains no trusted certificate; .* needs ssl.truststore.password/,
     ],
     [
       'with a missing file',

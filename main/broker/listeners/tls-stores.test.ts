@@ -121,7 +121,7 @@ describe('TlsStores', () => {
     expect(stores().validate(at('outside', foreign))).toBeNull();
     expect(stores().validate(at('inside', foreign))).toBe('the other nodes would not trust the new certificate');
     const trust = new Map([['listener.name.inside.ssl.truststore.certificates', authority.certificate]]);
-    expect(stores().validate(trust)).toBe('the other nodes would not be trusted any more');
+    expect(stores().validate(trust)).toBe('the other nodes would no longer be trusted');
     const both = [
       ['listener.name.inside.ssl.truststore.certificates', certificates.authority.certificate + authority.certificate],
     ];

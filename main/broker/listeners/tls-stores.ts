@@ -120,6 +120,6 @@ export class TlsStores {
     // The other nodes presumably still use the old stores. To stay connected to them, the old trust store must accept
     // the new certificate, and the new trust store must accept the old certificate.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
-    return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
+    return before.isTrustedBy(after) ? null : 'the other nodes would no longer be trusted';
   }
 }

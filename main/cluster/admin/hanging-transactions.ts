@@ -102,14 +102,14 @@ async function unqueriedCoordinatorReason(
   // `leaders` is null and any broker could be a coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
-  if (silent !== undefined) return `broker ${silent} does not respond, and may be its coordinator`;
+  if (silent !== undefined) return `broker ${silent} is not responding, and may be its coordinator`;
   if (leaders?.includes(-1) === true)
     return `a partition of ${transactionsTopic} has no leader, and may store its state`;
   const { transactionStates } = await client.sendToAny(describeTransactionsApi, {
     transactionalIds: [unusedTransactionalId],
   });
   const isUnauthorized = transactionStates[0]?.errorCode === ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-  return isUnauthorized ? 'this user may not describe every transactional id' : null;
+  return isUnauthorized ? 'this user is not authorized to describe every transactional id' : null;
 }
 
 function countByReason(reasons: Iterable<string>): HangingTransactionSearchResult['unseen'] {

@@ -151,7 +151,7 @@ test('transactions are not reported as safe to abort while the coordinator is un
   await cluster.world.runFor(5000);
   const silent = await coordinator();
   intercept((nodeId, api) => (nodeId === silent && api === listTransactionsApi ? timeOut() : undefined));
-  const doubt = `broker ${silent} does not respond, and may be its coordinator`;
+  const doubt = `broker ${silent} is not responding, and may be its coordinator`;
   const { found } = await settle(hanging(1000));
   expect(found.map((each) => [each.producerId, each.doubt])).toEqual([
     [own.producerId, doubt],
@@ -176,8 +176,8 @@ test('an unresponsive partition leader is reported as a problem instead of faili
   intercept((nodeId, api) => (nodeId === silent && api === describeProducersApi ? timeOut() : undefined));
   const { found, unseen } = await settle(hanging(0));
   expect(found).toEqual([]);
-  expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} does not respond`]);
+  expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} is not responding`]);
   expect(await settle(admin.partitions(transactionalId))).toMatchObject([
-    { firstOffset: null, highWatermark: 6, problem: `broker ${silent} does not respond` },
+    { firstOffset: null, highWatermark: 6, problem: `broker ${silent} is not responding` },
   ]);
 });

@@ -162,7 +162,10 @@ export class TransactionAdmin {
     );
     const found = response.coordinators[0] ?? response;
     if (found.errorCode !== ErrorCode.NONE) {
-      throw clusterErrorFromCode(found.errorCode, found.errorMessage || `${transactionalId} has no coordinator now`);
+      throw clusterErrorFromCode(
+        found.errorCode,
+        found.errorMessage || `${transactionalId} currently has no coordinator`,
+      );
     }
     return found.nodeId;
   }

@@ -200,7 +200,7 @@ export class ClusterClient {
   }
 
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
-    if (this.#unresponsive.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not respond`);
+    if (this.#unresponsive.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} is not responding`);
     this.#requireSameClusterFor(api as Api);
     if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
     this.#closeBootstrap();
@@ -452,7 +452,7 @@ export class ClusterClient {
  * services such as Azure Event Hubs implement only part of the Kafka protocol.
  */
 function unsupportedApiError(api: string, cause: UnsupportedVersionError): ClusterError {
-  return new ClusterError('UNSUPPORTED_VERSION', `this cluster does not offer ${api}`, null, cause);
+  return new ClusterError('UNSUPPORTED_VERSION', `this cluster does not support ${api}`, null, cause);
 }
 
 function loginFailedError(error: LoginError): ClusterError {
@@ -467,16 +467,21 @@ function loginFailedError(error: LoginError): ClusterError {
 function differentClusterError(known: string, reported: string): ClusterError {
   return new ClusterError(
     'DIFFERENT_CLUSTER',
-    `a different cluster responds at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
+    `a different cluster is running at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
   );
 }
 
 function controllerUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a controller, then try again';
-  return new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does', advice, cause);
+  return new ClusterError(
+    'CONTROLLER_UNREACHABLE',
+    'brokers are reachable, but no controller is responding',
+    advice,
+    cause,
+  );
 }
 
 function clusterUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a broker, then try again';
-  return new ClusterError('CLUSTER_UNREACHABLE', 'no broker of this cluster responds', advice, cause);
+  return new ClusterError('CLUSTER_UNREACHABLE', 'no broker in this cluster is responding', advice, cause);
 }

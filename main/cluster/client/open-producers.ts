@@ -57,5 +57,5 @@ export async function describeProducers(
 
 /** Returns a message for the user that explains why a request to a broker failed. */
 export function describeBrokerFailure(brokerId: number, error: unknown): string {
-  return error instanceof NetworkError ? `broker ${brokerId} does not respond` : errorMessage(error);
+  return error instanceof NetworkError ? `broker ${brokerId} is not responding` : errorMessage(error);
 }

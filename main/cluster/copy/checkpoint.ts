@@ -82,7 +82,7 @@ export function readCheckpoint(options: CopyOptions): CopyCheckpoint | null {
   if (parsed.output.fingerprint === hashCopyOptions(options)) return parsed.output;
   throw new ClusterError(
     'CANNOT_RESUME',
-    'the copy was started with another record count, filter, set of mask paths or masking secret',
+    'the copy was started with a different record count, filter, set of mask paths or masking secret',
     `resume it with the same options and secret, or ${restartCopyAdvice}`,
   );
 }

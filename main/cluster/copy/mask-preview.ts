@@ -72,7 +72,7 @@ async function newestRecords(messages: MessageEndpointHandlers, topic: string): 
     expression: '',
     limit: sampledMax,
   });
-  const problem = read.problems[0]?.message ?? (unanswered.length > 0 ? 'no leader reports its offsets' : null);
+  const problem = read.problems[0]?.message ?? (unanswered.length > 0 ? 'no leader returned its offsets' : null);
   if (read.records.length > 0 || problem === null) return read.records.slice(0, sampledMax).toReversed();
   throw new ClusterError('NOT_READ', `${topic} could not be read: ${problem}`);
 }

@@ -104,6 +104,10 @@ export class SourceReader {
 
 function unreadable(topic: string, { problems: [problem] }: CopyChunk): ClusterError {
   const what = problem === undefined ? topic : `${topic}-${problem.partition}`;
-  const why = problem?.message ?? 'the source returns no records';
-  return new ClusterError('NOT_READ', `${what} could not be read: ${why}`, 'resume the copy when it is readable');
+  const why = problem?.message ?? 'the source returned no records';
+  return new ClusterError(
+    'NOT_READ',
+    `${what} could not be read: ${why}`,
+    'resume the copy when the source is readable again',
+  );
 }

@@ -52,7 +52,7 @@ export async function checkAdvertisedAddresses(
       const message = `${brokerName} advertises ${target}: ${cause.message}`;
       const isSelf = isLoopback(broker.host) && !isLoopback(reached.address);
       const advice = isSelf
-        ? 'that is this machine, not the broker: advertised.listeners must name an address that clients can reach'
+        ? 'this address points to this machine, not to the broker: advertised.listeners must name an address that clients can reach'
         : `advertised.listeners of ${brokerName} must name an address that clients can reach; ${cause.advice}`;
       const fixes = await suggestFixes(client, broker, reached, checker);
       return { broker, step: { stage: 'advertised', target, outcome: 'failed', tookMs, message, advice, fixes } };

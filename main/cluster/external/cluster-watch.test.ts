@@ -209,7 +209,7 @@ test('an unreachable controller is reported and does not lengthen the polling in
   const { clock } = cluster.world.runtimeFor(200);
   const controllerSpy = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
     await pause(clock, 6000);
-    throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does');
+    throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers are reachable, but no controller is responding');
   });
   await cluster.world.runFor(10_000);
   const before = page.polls;
@@ -264,7 +264,7 @@ test('a broker failure produces events, and a failure of all brokers keeps the l
   await cluster.world.runFor(5000);
   expect(processesOf({ watch }).slice(0, 2)).toEqual(['unreachable', 'unreachable']);
   await cluster.world.runFor(55_000);
-  expect(view.facts).toMatchObject({ state: 'degraded', problem: 'no broker of this cluster responds' });
+  expect(view.facts).toMatchObject({ state: 'degraded', problem: 'no broker in this cluster is responding' });
   expect(view.view().brokers.some(({ process }) => process === 'running')).toBe(false);
   expect(view.topicCount).toBe(1);
   const before = page.polls;

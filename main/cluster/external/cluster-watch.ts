@@ -249,8 +249,7 @@ export class ClusterWatcher {
     const ids = [...(this.#last?.brokers.keys() ?? [])];
     const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isUnresponsive(id));
     const problem =
-      this.#failure ??
-      (isEveryBrokerUnreachable ? 'No broker responds at the address that the cluster advertises for it.' : null);
+      this.#failure ?? (isEveryBrokerUnreachable ? 'No broker is reachable at its advertised address.' : null);
     const state = problem === null ? 'ready' : 'degraded';
     if (this.view.facts.problem !== problem || this.view.facts.state !== state) this.view.setFacts({ state, problem });
   }

@@ -71,7 +71,7 @@ export function normalizeClientTls({ authority, certificate, privateKey }: TlsIn
     );
   }
   return {
-    trusted: authority === null ? null : certificatesToPem(authority, 'the authority'),
+    trusted: authority === null ? null : certificatesToPem(authority, 'the CA certificate'),
     certificateChain: certificate === null ? null : certificatesToPem(certificate, 'the certificate'),
     privateKey: privateKey === null ? null : privateKeyToPem(privateKey, 'the private key'),
   };

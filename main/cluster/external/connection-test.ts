@@ -168,7 +168,9 @@ class ConnectionTest {
     const { clock } = this.#options.runtime;
     const timeout: { timer: Timer | null } = { timer: null };
     const timedOut = new Promise<never>((_, reject) => {
-      timeout.timer = clock.at(clock.monotonicMs() + this.#timeoutMs, () => reject(new Error('DNS does not respond')));
+      timeout.timer = clock.at(clock.monotonicMs() + this.#timeoutMs, () =>
+        reject(new Error('the DNS lookup timed out')),
+      );
     });
     try {
       return [...new Set(await Promise.race([this.#lookups.resolve(host), timedOut]))];

@@ -31,7 +31,7 @@ export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureE
   }
   if (code === 'timeout') {
     return {
-      message: `${address} does not respond`,
+      message: `${address} is not responding`,
       advice: 'a firewall or a security group drops the packets, or the address belongs to another network (VPN?)',
     };
   }
@@ -56,7 +56,7 @@ export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureE
 
 const clientCertificateRequired: FailureExplanation = {
   message: 'the broker requires a client certificate that it trusts',
-  advice: 'give a certificate with its key, signed by an authority that the broker trusts (ssl.client.auth=required)',
+  advice: 'provide a certificate and its key, signed by a CA that the broker trusts (ssl.client.auth=required)',
 };
 
 export function explainCertificateFailure(
@@ -70,7 +70,7 @@ export function explainCertificateFailure(
     case 'CERT_HAS_EXPIRED':
       return {
         message: `${certificateName} has expired`,
-        advice: 'the broker needs a new one; check the clock of this machine, too',
+        advice: 'renew the certificate; also check the clock of this machine',
       };
     case 'CERT_NOT_YET_VALID':
       return { message: `${certificateName} is not valid yet`, advice: 'check the clocks of both machines' };
@@ -82,7 +82,7 @@ export function explainCertificateFailure(
     default:
       return {
         message: `${certificateName} is signed by ${certificate?.issuer || 'an unknown issuer'}, which is not trusted here (${problem})`,
-        advice: "give that authority's certificate (PEM) as CA",
+        advice: "add the issuer's certificate (PEM) as the CA",
       };
   }
 }
@@ -127,7 +127,7 @@ export function explainLoginFailure(error: unknown, mechanism: string): FailureE
     case 'mechanism': {
       const supported = error.mechanisms.join(', ');
       return supported === ''
-        ? { message: 'this listener has no login', advice: 'use PLAINTEXT or SSL here' }
+        ? { message: 'this listener does not use SASL', advice: 'use PLAINTEXT or SSL here' }
         : { message: `the listener does not support ${mechanism}`, advice: `choose one of ${supported}` };
     }
     case 'refused':
@@ -147,7 +147,7 @@ export function explainLoginFailure(error: unknown, mechanism: string): FailureE
     case 'server':
       return {
         message: error.message,
-        advice: 'do not send anything there: it is another cluster, or someone intercepts the connection',
+        advice: 'do not send anything there: it is another cluster, or the connection is being intercepted',
       };
   }
 }

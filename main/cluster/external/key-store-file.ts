@@ -39,7 +39,7 @@ export function convertKeyStoreToPem(
     };
   } catch (error) {
     if (!(error instanceof KeyStoreError)) throw error;
-    const advice = password === null ? 'give its password' : 'check its password';
+    const advice = password === null ? 'enter its password' : 'check its password';
     throw new ClusterError('BAD_KEY_STORE', `the key store can't be opened: ${error.message}`, advice, error);
   }
 }

@@ -100,7 +100,7 @@ export class ClusterObserver {
       // During a reassignment, fetch log sizes on every poll, because they show the reassignment's progress.
       isFullPoll || this.#moves.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
-    for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
+    for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user is no longer authorized to describe it');
     this.#rememberEnds(topics, ends);
     if (this.#sizesGap !== null) gaps.set(sizesOnDisk, this.#sizesGap);
     return {

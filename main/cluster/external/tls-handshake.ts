@@ -53,7 +53,7 @@ function contextOf(tls: ClientTlsPem): SecureContext {
     contexts.set(tls, context);
     return context;
   } catch (error) {
-    const message = `the certificate or key given here can't be used: ${errorMessage(error)}`;
+    const message = `the configured certificate or key can't be used: ${errorMessage(error)}`;
     throw new NetworkError('handshake', message, error);
   }
 }

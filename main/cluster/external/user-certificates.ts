@@ -47,7 +47,7 @@ function unreadablePemError(kind: 'certificate' | 'private key', sourceName: str
     isEncrypted ? `the private key in ${sourceName} is encrypted` : `no ${kind} can be read in ${sourceName}`,
     isEncrypted
       ? 'decrypt it first: openssl pkey -in key.pem -out plain-key.pem'
-      : `give the ${kind} as PEM or DER; openssl can convert other forms, such as PKCS #12 and Java key stores`,
+      : `provide the ${kind} as PEM or DER; openssl can convert other forms, such as PKCS #12 and Java key stores`,
     cause,
   );
 }

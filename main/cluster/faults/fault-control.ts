@@ -263,5 +263,9 @@ export class FaultControl {
 }
 
 function noHeldMessageError(faultId: string): ClusterError {
-  return new ClusterError('NO_MESSAGE', `${faultId} holds no message`, 'it was released, or none has arrived yet');
+  return new ClusterError(
+    'NO_MESSAGE',
+    `${faultId} is not holding a message`,
+    'it was released, or none has arrived yet',
+  );
 }

@@ -131,7 +131,7 @@ const groupErrorMessages: ReadonlyMap<number, { readonly message: string; readon
   [
     ErrorCode.UNSTABLE_OFFSET_COMMIT,
     {
-      message: 'An open transaction is about to commit offsets of the group.',
+      message: 'An open transaction has pending offset commits for the group.',
       advice: 'wait until it ends, or fence its producer on the Producers screen',
     },
   ],

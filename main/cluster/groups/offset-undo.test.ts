@@ -116,7 +116,7 @@ test('undo is rejected after the group has committed new offsets', async () => {
   await settle(admin['groups.reset'](toStart));
   await commit(1, 7);
   const problem =
-    'Group billing has different offsets now: the reset left orders-1 at offset 0, and now it is at offset 7.';
+    'The offsets of group billing have changed: the reset left orders-1 at offset 0, and now it is at offset 7.';
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);

@@ -245,7 +245,7 @@ function offsetsChangedError(
     offset === null ? 'without an offset' : `at offset ${offset}`;
   return new ClusterError(
     'GROUP_MOVED_ON',
-    `Group ${groupId} has different offsets now: the ${kind} left ${name} ${describeOffset(after)}, and now it is ${describeOffset(now)}.`,
+    `The offsets of group ${groupId} have changed: the ${kind} left ${name} ${describeOffset(after)}, and now it is ${describeOffset(now)}.`,
     'reset its offsets instead',
   );
 }

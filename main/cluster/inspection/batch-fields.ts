@@ -182,5 +182,7 @@ function isText(text: string): boolean {
 }
 
 function describeTimestamp(ms: number): string {
-  return Number.isSafeInteger(ms) && ms >= 0 && ms < 8.64e15 ? new Date(ms).toISOString().replace('T', ' ') : 'no time';
+  return Number.isSafeInteger(ms) && ms >= 0 && ms < 8.64e15
+    ? new Date(ms).toISOString().replace('T', ' ')
+    : 'no timestamp';
 }

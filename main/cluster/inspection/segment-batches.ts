@@ -117,6 +117,6 @@ function headerAt(file: File, position: number, fileBytes: number): RecordBatch 
   if (magic < 0 || magic > 2 || size < batchHeaderThroughMagicBytes || size > batchBytesMax)
     return `no batch begins at ${position}: size ${size}, magic ${magic}`;
   if (size > remaining) return `the batch at ${position} ends ${size - remaining} bytes past the end of the file`;
-  if (magic === 2 && bytes.length < recordBatchOverheadBytes) return `the batch at ${position} is cut off`;
+  if (magic === 2 && bytes.length < recordBatchOverheadBytes) return `the batch at ${position} is truncated`;
   return new RecordBatch(magic === 2 ? bytes : readBytes(file, position, size));
 }

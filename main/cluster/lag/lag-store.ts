@@ -26,7 +26,7 @@ export class LagStore {
   constructor(files: LagFileLocation | null, clusterId: string) {
     this.#files = files;
     this.#clusterId = clusterId;
-    const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history starts again');
+    const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history was reset');
     // Discard a stored history that has a different cluster id, because the connection may have been edited to point to
     // another cluster.
     this.history = new LagHistory(stored?.clusterId === clusterId ? stored.groups : []);

@@ -104,7 +104,7 @@ test('a date covers the whole local day, including daylight saving changes', () 
 
 test('prototype properties are not accessible, and nesting depth is limited', () => {
   expect(compileFilter('value.constructor == null and value["__proto__"] == null')(scope)).toBe(true);
-  expect(() => compileFilter('('.repeat(100))).toThrow('too deep');
+  expect(() => compileFilter('('.repeat(100))).toThrow('too deeply');
 });
 
 test('a regular expression prone to catastrophic backtracking finishes quickly', () => {

@@ -123,7 +123,7 @@ class Parser {
   }
 
   #or(): Evaluate {
-    if (++this.#depth > depthMax) throw new FilterError('nested too deep', this.#peek().at);
+    if (++this.#depth > depthMax) throw new FilterError('nested too deeply', this.#peek().at);
     let left = this.#and();
     while (this.#take('or') !== null) {
       const [one, other] = [left, this.#and()];

@@ -318,7 +318,7 @@ function rejectionError(
   return new ClusterError(
     errorName(code),
     brokerMessage ?? `the batch has ${bytes} bytes, more than ${topic} accepts`,
-    `Raise max.message.bytes of ${topic}, or choose a compression.`,
+    `Raise max.message.bytes of ${topic}, or enable compression.`,
   );
 }
 

@@ -43,7 +43,7 @@ export async function resolveStartPositions(
     if (attempt === locateAttempts) {
       const names = new Intl.ListFormat('en-GB').format(located.unanswered.map((each) => `${scope.topic}-${each}`));
       const advice = 'highwater topic describe shows the leaders; --partition reads the other partitions';
-      throw new ClusterError('LEADER_NOT_AVAILABLE', `no leader reports the offsets of ${names}`, advice);
+      throw new ClusterError('LEADER_NOT_AVAILABLE', `no leader returned the offsets of ${names}`, advice);
     }
     await pause(locateRetryMs);
   }

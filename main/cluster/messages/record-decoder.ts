@@ -177,7 +177,9 @@ export class RecordDecoder {
 
   #internal(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const text = decodeInternalRecord(this.#topic, record)?.[part] ?? null;
-    return text === null ? null : { text, kind: 'json', format: 'binary', problem: null, note: 'by Kafka’s schema' };
+    return text === null
+      ? null
+      : { text, kind: 'json', format: 'binary', problem: null, note: 'decoded with Kafka’s internal schema' };
   }
 
   /**

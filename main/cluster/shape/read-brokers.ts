@@ -151,7 +151,10 @@ export async function readQuorum(
     return { quorum: { leaderId, voters: voters.sort((a, b) => a.id - b.id) } };
   } catch (error) {
     const isUnreachable = error instanceof ClusterError && leaderlessErrors.has(error.code);
-    gaps.add('quorum', isUnreachable ? 'brokers respond, but no active controller does' : errorMessage(error));
+    gaps.add(
+      'quorum',
+      isUnreachable ? 'brokers are reachable, but no active controller is responding' : errorMessage(error),
+    );
     return isUnreachable ? { quorum: null, isQuorumUnreachable: true } : { quorum: null };
   }
 }

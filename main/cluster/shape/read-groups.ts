@@ -136,6 +136,6 @@ export async function detectHiddenGroups(client: ClusterClient, gaps: MissingClu
   if (((cluster?.clusterAuthorizedOperations ?? 0) & describeBit) !== 0) return;
   const response = await gaps.attempt('groups', [], client.sendToAny(describeGroupsApi, { groups: [unusedGroup] }));
   if (response?.groups[0]?.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) {
-    gaps.add('groups', 'this user may not describe every group');
+    gaps.add('groups', 'this user is not authorized to describe every group');
   }
 }

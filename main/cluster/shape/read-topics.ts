@@ -58,7 +58,7 @@ export async function readTopics(
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
-  if (!canListMoves) gaps.add('moves', 'no active controller responds');
+  if (!canListMoves) gaps.add('moves', 'no active controller is responding');
   const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
   const names = listed.map(({ name }) => name);
   const settings = await readSettings(client, names, gaps);
@@ -176,8 +176,8 @@ export async function detectHiddenTopics(
   const refused = (response?.topics ?? []).flatMap(({ name, errorCode }) =>
     name !== null && errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED ? [name] : [],
   );
-  if (refused.includes(unusedTopic)) gaps.add('topics', 'this user may not describe every topic');
-  else if (refused.length > 0) gaps.add('topics', 'this user may not describe these topics', refused);
+  if (refused.includes(unusedTopic)) gaps.add('topics', 'this user is not authorized to describe every topic');
+  else if (refused.length > 0) gaps.add('topics', 'this user is not authorized to describe these topics', refused);
 }
 
 /**

@@ -194,7 +194,7 @@ export class ClusterDirectory {
       throw new ClusterError(
         'DIRECTORY_IN_USE',
         `data directory ${this.path} is in use by highwater${pid === undefined ? '' : ` with pid ${pid}`}`,
-        'stop that process, or give another directory with --data',
+        'stop that process, or specify another directory with --data',
         error,
       );
     }
@@ -227,7 +227,7 @@ export class ClusterDirectory {
       throw new ClusterError(
         'DIRECTORY_NOT_WRITABLE',
         `data directory ${this.path} can't be written: ${errorMessage(error)}`,
-        'give a directory that you own with --data',
+        'specify a directory that you own with --data',
         error,
       );
     }

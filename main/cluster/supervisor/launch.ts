@@ -138,7 +138,7 @@ async function decideTopology(
     throw new ClusterError(
       'TOPOLOGY_DIFFERS',
       `${directory.path} holds a cluster of ${stored.brokers.length} brokers, not ${count}`,
-      'leave out --brokers to resume it, or give another directory with --data',
+      'omit --brokers to resume it, or specify another directory with --data',
     );
   }
   const logDirs = decideLogDirs(options.logDirs, stored);

@@ -4,7 +4,7 @@
 import { ClusterError } from '../cluster-error.ts';
 
 export const managedSettings: Readonly<Record<string, string>> = {
-  'process.roles': 'every broker is a controller, too',
+  'process.roles': 'every broker is also a controller',
   'node.id': 'brokers are numbered from 1',
   'controller.quorum.voters': 'it is derived from the ports',
   listeners: 'it is derived from the first port',

@@ -123,7 +123,7 @@ export class SupervisedBroker {
       if (process?.isAlive !== true) {
         throw new ClusterError(
           'BROKER_FAILED',
-          this.#failure?.message ?? `broker ${topologyEntry.id} ended`,
+          this.#failure?.message ?? `broker ${topologyEntry.id} exited`,
           this.#failure?.advice ?? null,
         );
       }
@@ -178,7 +178,7 @@ export class SupervisedBroker {
     const { id } = this.topologyEntry;
     if (!process.pause()) {
       const isRunning = process.state === 'running' || process.state === 'starting';
-      const problem = isRunning ? 'could not be frozen: its process is ending' : `is ${process.state}, not running`;
+      const problem = isRunning ? 'could not be frozen: its process is exiting' : `is ${process.state}, not running`;
       throw new ClusterError('BROKER_NOT_RUNNING', `broker ${id} ${problem}`);
     }
     this.#note({ kind: 'process.paused', brokerId: id, pid: process.pid }, 'broker.pause');

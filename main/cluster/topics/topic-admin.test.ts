@@ -28,7 +28,7 @@ test('deleteRecords reports per-partition results when one leader does not respo
   expect(await cluster.world.settle(deleted, 30_000)).toEqual({
     results: [
       { partition: 0, code: 'NONE', message: null, logStartOffset: 0 },
-      { partition: 1, code: 'NO_ANSWER', message: 'broker 2 does not respond', logStartOffset: -1 },
+      { partition: 1, code: 'NO_ANSWER', message: 'broker 2 is not responding', logStartOffset: -1 },
     ],
   });
   admin.close();

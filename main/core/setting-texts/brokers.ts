@@ -14,22 +14,23 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'alter.log.dirs.replication.quota.window.size.seconds':
     'The length of each sample that measures the rate of moves between log directories.',
   'auto.create.topics.enable':
-    'Create a topic when a client asks for one that does not exist. Convenient at first; later every typo creates a topic.',
+    'Create a topic when a client requests one that does not exist. This is convenient, but a mistyped name also creates a topic.',
   'auto.leader.rebalance.enable':
-    'Regularly move leadership back to preferred replicas, so that a restarted broker leads its share again.',
+    'Regularly move leadership back to preferred replicas, so that a restarted broker regains its partition leaderships.',
   'background.threads': 'The number of threads for background tasks.',
   'broker.heartbeat.interval.ms': 'How often a broker sends a heartbeat to the controller.',
   'broker.id': 'The same as node.id.',
   'broker.rack': 'The rack or zone of the broker. Replicas of a partition are spread over racks.',
   'broker.session.timeout.ms':
-    'How long the controller waits without a heartbeat before it moves a broker’s leaders. This is most of the time that a failover takes.',
+    'How long the controller waits without a heartbeat before it moves leadership away from a broker. This is most of the time that a failover takes.',
   'client.quota.callback.class': 'The class that decides which quota applies to a client.',
   'config.providers': 'Where values of the form ${provider:path:key} are looked up.',
   'connections.max.idle.ms': 'How long a connection may be idle before it is closed.',
-  'controlled.shutdown.enable': 'Move leaders to other brokers before this one stops, so that clients hardly notice.',
+  'controlled.shutdown.enable':
+    'Move leadership to other brokers before this one stops, to minimize client disruption.',
   'controller.listener.names': 'The listeners of the controllers. Other nodes use the first one.',
   'controller.quorum.append.linger.ms': 'How long the quorum leader collects records before it writes them.',
-  'controller.quorum.auto.join.enable': 'Let a controller become a voter by itself.',
+  'controller.quorum.auto.join.enable': 'Let a controller join the quorum as a voter automatically.',
   'controller.quorum.bootstrap.servers': 'Addresses at which a node finds the quorum, as host:port pairs.',
   'controller.quorum.election.backoff.max.ms':
     'The maximum backoff before a controller starts a new election after one without a winner.',
@@ -48,7 +49,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'controller.socket.timeout.ms': 'How long a broker waits for a response from the controller.',
   'cordoned.log.dirs': 'Log directories that receive no new partitions; * for all. Existing partitions stay.',
   'create.topic.policy.class.name': 'The policy class that can reject new topics.',
-  'default.replication.factor': 'The replication factor of topics that are created without one.',
+  'default.replication.factor': 'The replication factor of topics that are created without specifying one.',
   'delete.records.purgatory.purge.interval.requests': 'The purge interval of the DeleteRecords purgatory, in requests.',
   'delete.topic.enable': 'Allow topics to be deleted.',
   'early.start.listeners': 'Listeners that open before the access control lists have been read.',
@@ -133,7 +134,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'node.id': 'The unique id of this node.',
   'num.io.threads': 'The number of threads that process requests.',
   'num.network.threads': 'The number of threads that read requests and send responses.',
-  'num.partitions': 'The number of partitions of topics that are created without one.',
+  'num.partitions': 'The number of partitions of topics that are created without specifying one.',
   'num.recovery.threads.per.data.dir':
     'The number of threads per log directory for recovery at start and flushing at shutdown.',
   'num.replica.alter.log.dirs.threads': 'The number of threads that move replicas between log directories.',
@@ -143,7 +144,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'offsets.load.buffer.size': 'The read size with which a group coordinator loads __consumer_offsets.',
   'offsets.retention.check.interval.ms': 'How often expired offsets are removed.',
   'offsets.retention.minutes':
-    'How long the offsets of a group without members are kept. A consumer that comes back later starts where auto.offset.reset says. With latest, the default, it skips all records written in the meantime.',
+    'How long the offsets of a group without members are kept. A consumer that returns later starts according to auto.offset.reset. With latest, the default, it skips all records written in the meantime.',
   'offsets.topic.compression.codec': 'The compression of __consumer_offsets: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.',
   'offsets.topic.num.partitions':
     'The number of partitions of __consumer_offsets. Don’t change it once the topic exists: groups would lose their offsets.',
@@ -229,7 +230,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'socket.receive.buffer.bytes': 'The socket receive buffer of client connections. -1: the operating system’s default.',
   'socket.request.max.bytes': 'The maximum size of a request. A larger one closes its connection.',
   'socket.send.buffer.bytes': 'The socket send buffer of client connections. -1: the operating system’s default.',
-  'super.users': 'Users who may do everything, whatever the access control lists say: User:alice;User:CN=bob.',
+  'super.users': 'Users who are allowed all operations, regardless of ACLs: User:alice;User:CN=bob.',
   'allow.everyone.if.no.acl.found': 'With an authorizer: allow all users to access resources that have no ACLs.',
   'telemetry.max.bytes': 'The maximum size of the metrics that a client can send at once, compressed.',
   'transaction.abort.timed.out.transaction.cleanup.interval.ms':
@@ -237,7 +238,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'transaction.max.timeout.ms':
     'The longest transaction.timeout.ms that a producer can set. Consumers with read_committed wait for open transactions.',
   'transaction.partition.verification.enable':
-    'Ask the coordinator whether a partition belongs to a transaction before the first record is written. Without it a late request can leave a transaction open forever.',
+    'Verify with the coordinator that a partition belongs to a transaction before the first record is written. Without it a late request can leave a transaction open forever.',
   'transaction.remove.expired.transaction.cleanup.interval.ms': 'How often expired transactional ids are removed.',
   'transaction.state.log.load.buffer.size':
     'The read size with which a transaction coordinator loads __transaction_state.',

@@ -73,7 +73,7 @@ export const securitySettingDescriptions: Readonly<Record<string, string>> = {
     'The protocol that brokers use among themselves, when inter.broker.listener.name does not name a listener.',
   'security.providers': 'Additional Java classes for cryptography.',
   'ssl.allow.dn.changes': 'Allow a certificate that is changed at run time to have a different distinguished name.',
-  'ssl.allow.san.changes': 'Allow a certificate that is changed at run time to have fewer hosts.',
+  'ssl.allow.san.changes': 'Allow a certificate that is changed at run time to have fewer subject alternative names.',
   'ssl.cipher.suites': 'Allowed cipher suites, by Java’s names. Empty: all safe ones.',
   'ssl.client.auth':
     'Whether clients must present a certificate (required), may present one (requested), or are not asked (none).',
@@ -95,8 +95,8 @@ export const securitySettingDescriptions: Readonly<Record<string, string>> = {
   'ssl.provider': 'The Java security provider for TLS.',
   'ssl.secure.random.implementation': 'Java’s source of random numbers.',
   'ssl.trustmanager.algorithm': 'Java’s algorithm for verifying certificates.',
-  'ssl.truststore.certificates': 'Certificates of the trusted authorities, as PEM text.',
-  'ssl.truststore.location': 'The file with the certificates of the trusted authorities.',
+  'ssl.truststore.certificates': 'The trusted CA certificates, as PEM text.',
+  'ssl.truststore.location': 'The file with the trusted CA certificates.',
   'ssl.truststore.password': 'The password of the trust store.',
   'ssl.truststore.type': 'The format of the trust store.',
 };

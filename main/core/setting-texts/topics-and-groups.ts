@@ -29,13 +29,13 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'local.retention.ms':
     'With tiered storage: how long records stay on the broker after they were copied. -2: the same as retention.ms.',
   'max.compaction.lag.ms':
-    'The latest time at which a record becomes eligible for compaction, even if little space would be gained.',
+    'The maximum time before a record becomes eligible for compaction, even if little space would be gained.',
   'max.message.bytes':
     'The largest record batch that the topic accepts, after compression. Consumers and followers can still read larger ones.',
   'message.timestamp.after.max.ms':
-    'How far a record’s timestamp may be ahead of the broker’s clock. Records beyond that are refused.',
+    'How far a record’s timestamp may be ahead of the broker’s clock. Records beyond that are rejected.',
   'message.timestamp.before.max.ms':
-    'How far a record’s timestamp may be behind the broker’s clock. Records beyond that are refused.',
+    'How far a record’s timestamp may be behind the broker’s clock. Records beyond that are rejected.',
   'message.timestamp.type':
     'The kind of timestamp that records have: CreateTime is set by the producer, LogAppendTime by the broker when it writes them.',
   'min.cleanable.dirty.ratio':
@@ -48,12 +48,12 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'remote.log.copy.disable': 'With tiered storage: stop copying. Copied segments can still be read.',
   'remote.log.delete.on.disable':
     'With tiered storage: delete copied segments when tiered storage is switched off for the topic.',
-  'remote.storage.enable': 'Copy finished segments of the topic to tiered storage.',
+  'remote.storage.enable': 'Copy closed segments of the topic to tiered storage.',
   'retention.bytes': 'How large a partition may become before its oldest segments are deleted. -1: no limit.',
   'retention.ms':
-    'How long records are kept at least. A segment is deleted when its newest record is older, so records stay somewhat longer. -1: forever.',
+    'The minimum time for which records are kept. A segment is deleted when its newest record is older, so records stay somewhat longer. -1: forever.',
   'segment.bytes':
-    'How large a segment becomes before the next one begins. Only finished segments are deleted or compacted.',
+    'How large a segment becomes before the next one begins. Only closed segments are deleted or compacted.',
   'segment.index.bytes': 'How large a segment’s index may become. A new segment starts when it is full.',
   'segment.jitter.ms': 'The maximum random jitter subtracted from segment.ms, so that not all partitions roll at once.',
   'segment.ms': 'The time after which a segment is rolled even if it is not full, so that old records can be deleted.',
@@ -63,7 +63,7 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
 
 export const groupSettingDescriptions: Readonly<Record<string, string>> = {
   'consumer.assignment.interval.ms':
-    'The shortest time between two assignments of a consumer group, so that several joins and leaves cause one move.',
+    'The shortest time between two assignments of a consumer group, so that several joins and leaves cause only one rebalance.',
   'consumer.heartbeat.interval.ms':
     'How often members of a consumer group send heartbeats. A shorter interval means faster rebalances and more requests.',
   'consumer.session.timeout.ms':

@@ -61,9 +61,12 @@ function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: Pr
   const isUneven = ({ replicaAssignment }: CloneTopic) =>
     new Set(replicaAssignment.map(({ length }) => length)).size > 1;
   const observers = plan.brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => `broker ${id}`);
-  add('The placement and own settings of internal topics', names(plan.topics.filter((each) => !topics.includes(each))));
+  add(
+    'The placement and config overrides of internal topics',
+    names(plan.topics.filter((each) => !topics.includes(each))),
+  );
   add('Extra replicas in topics with uneven replica counts', names(topics.filter(isUneven)));
-  add('Brokers that are not voters (all brokers of a project are)', observers);
+  add('Brokers that are not voters (in a project, every broker is a voter)', observers);
   add('Schemas', schemas?.subjects.map(({ subject }) => subject) ?? []);
   const groupIds = plan.groups.map(({ groupId }) => groupId);
   add('Groups', groupIds);

@@ -71,7 +71,7 @@ test('schemas are compared by content, not by id or formatting', () => {
   );
   expect(differences(first, second)).toEqual([
     'history|earlier schemas|1 version|0 versions',
-    'latest|latest schema|version 1, AVRO|version 1, AVRO, other content',
+    'latest|latest schema|version 1, AVRO|version 1, AVRO, different content',
     'latest|compatibility|BACKWARD (default)|NONE',
   ]);
 });

@@ -163,10 +163,14 @@ function compareSubjects(subjects: Pair<ExportedSubject>, defaultLevels: Pair<st
   const changes: Change[] = [];
   if (contents[0].at(-1) !== contents[1].at(-1)) {
     const latest = mapPair(subjects, ({ versions }) => `version ${versions.at(-1)?.version}, ${versions.at(-1)?.kind}`);
-    changes.push(['latest schema', latest[0], `${latest[1]}, other content`]);
+    changes.push(['latest schema', latest[0], `${latest[1]}, different content`]);
   } else if (JSON.stringify(contents[0]) !== JSON.stringify(contents[1])) {
     const counts = mapPair(contents, ({ length }) => plural(length - 1, 'version'));
-    changes.push(['earlier schemas', counts[0], counts[0] === counts[1] ? `${counts[1]}, other content` : counts[1]]);
+    changes.push([
+      'earlier schemas',
+      counts[0],
+      counts[0] === counts[1] ? `${counts[1]}, different content` : counts[1],
+    ]);
   }
   if (first.level === undefined || second.level === undefined || first.level === second.level) return changes;
   if ((first.level ?? defaultLevels[0]) === (second.level ?? defaultLevels[1])) return changes;

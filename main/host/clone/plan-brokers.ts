@@ -103,7 +103,7 @@ function withVoters(
   const brokersWith = (chosen: readonly { readonly id: number }[]): CloneBroker[] =>
     kept.map(({ id, rack }) => ({ id, rack, isVoter: chosen.some((voter) => voter.id === id) }));
   if (voters.length > 0 && (controllers.length === 0 || addsControllers)) {
-    const text = 'Dedicated controllers are brokers without replicas or racks';
+    const text = 'Dedicated controllers become brokers without replicas or racks';
     notes.addFor('changed', text, controllers.map(brokerName));
     const added = controllers.map(({ id }) => ({ id, rack: null, isVoter: true }));
     return [...brokersWith(voters), ...added].toSorted((a, b) => a.id - b.id);

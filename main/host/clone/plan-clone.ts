@@ -128,7 +128,7 @@ function noteSourceState(
   const topicsWith = (matches: (partition: ClusterShapePartition) => boolean) =>
     kept.filter(({ source }) => source.partitions.some(matches)).map(({ source }) => source.name);
   const down = brokers.filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-  notes.addFor('changed', 'Brokers that are down in the source run in the clone', down);
+  notes.addFor('changed', 'Brokers that are down in the source are running in the clone', down);
   const moving = topicsWith(({ move }) => move !== null);
   notes.addFor('changed', 'Topics that are being moved have their target placement', moving);
   const lagging = topicsWith((each) => each.move === null && each.inSyncReplicas.length < each.replicas.length);

@@ -82,7 +82,8 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
       notes.add('left-out', `Broker setting ${name}: Apache Kafka 4.3 rejects the value "${value}"`);
       continue;
     }
-    if (new Set(values).size > 1) notes.add('changed', `The source's brokers differ in ${name}; all get ${value}`);
+    if (new Set(values).size > 1)
+      notes.add('changed', `The source's brokers have different values for ${name}; the clone uses ${value}`);
     if (value === brokerConfigs.get(name)?.default && !overriddenDefaultsPattern.test(name)) continue;
     const isTooHigh = name.endsWith('replication.factor') && Number(value) > brokerCount;
     if (isTooHigh) notes.add('changed', `Broker setting ${name} is ${brokerCount}, the broker count, not ${value}`);

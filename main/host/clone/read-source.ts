@@ -78,7 +78,11 @@ export async function prepareClone(
   const schemas = withSchemas ? await readSchemas(source, except) : null;
   const notes = new CloneNotes();
   const unmatched = unmatchedPatternEntries(topicPattern, names);
-  notes.addFor('not-read', 'Selected topics that do not exist, or that this user may not describe', unmatched);
+  notes.addFor(
+    'not-read',
+    'Selected topics that do not exist, or that this user is not authorized to describe',
+    unmatched,
+  );
   if (!withSchemas) notes.add('left-out', 'Schemas, as requested');
   else if (schemas === null && cloned.has(schemasTopic)) {
     notes.add(

@@ -71,7 +71,7 @@ export async function createProjectWorkspace(
   const warnings = [...project.warnings];
   const id = await workspaces.create(settings).catch((error: unknown) => {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-    warnings.push(project.locate(['cluster', 'port'], `${error.message}, so the cluster gets other ports`));
+    warnings.push(project.locate(['cluster', 'port'], `${error.message}, so the cluster uses different ports`));
     return workspaces.create({ ...settings, port: null });
   });
   const directory = workspaces.directoryOf(id);

@@ -64,10 +64,16 @@ const seed = valueOrSettingsSchema(
 
 const generate = v.strictObject({
   count: v.pipe(positiveIntegerSchema, v.description('The number of records.')),
-  rate: setting(integer(1, 20_000), 'Records per second, written after the cluster is ready. Default: all before.'),
+  rate: setting(
+    integer(1, 20_000),
+    'Records per second, written after the cluster is ready. By default, all records are written before it is ready.',
+  ),
   keys: setting(positiveIntegerSchema, 'The number of different keys. Default: 1000.'),
   keyField: setting(text, 'Takes the key from this field of the value.'),
-  skew: setting(v.picklist(keySkews), 'All keys are equally frequent, or 5 keys, or one, get 80 % of the records.'),
+  skew: setting(
+    v.picklist(keySkews),
+    'The key distribution: uniform, or 80 % of the records on 5 keys or on a single key.',
+  ),
 });
 
 const topic = v.strictObject({
@@ -115,7 +121,7 @@ export type ProjectFileAcl = v.InferOutput<typeof acl>;
 /** An invalid project file. Each listed problem has a line number and a description. */
 export class ProjectFileError extends InvalidFileError {
   readonly code = 'BAD_PROJECT_FILE';
-  readonly advice = 'docs/PROJECT-FILE.md describes the format; docs/highwater.schema.json gives editors completion';
+  readonly advice = 'docs/PROJECT-FILE.md describes the format; docs/highwater.schema.json provides editor completion';
   constructor(where: string, problems: readonly string[]) {
     super(`${where} is not a valid project file`, problems);
   }

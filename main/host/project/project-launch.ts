@@ -33,7 +33,7 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
   const directory = new ClusterDirectory(given.dataDir, disk);
   const stored = directory.readTopology();
   if (stored === null && disk.exists(directory.file('workspace.json'))) {
-    const advice = 'change the name in the project file, or give another directory with --data';
+    const advice = 'change the name in the project file, or specify another directory with --data';
     throw new ClusterError('ANOTHER_KIND', `${given.dataDir} holds a connection to an external cluster`, advice);
   }
   const { cluster } = project;
@@ -123,7 +123,7 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   }
   if (settings.length > 0) {
     const message = `the brokers keep settings that the file does not have: ${settings.join(', ')}`;
-    warn(['cluster', 'configs'], `${message}; to change one, give its value in cluster.configs`);
+    warn(['cluster', 'configs'], `${message}; to change one, set it in cluster.configs`);
   }
   const users = extra(stored.secured?.users, options.secured?.users);
   if (users.length > 0) warn(['users'], `the cluster keeps users that the file does not have: ${users.join(', ')}`);

@@ -63,7 +63,7 @@ async function applyLayout(
   if (
     replicaAssignment?.some((replicas, index) => index < current.length && replicas.join() !== current[index]?.join())
   ) {
-    warn('replicaAssignment', `${name} keeps its replicas on other brokers than the file gives; ${advice}`);
+    warn('replicaAssignment', `${name} keeps its replica assignment, which differs from the file; ${advice}`);
   } else if (replicationFactor !== undefined && replicationFactor !== factor) {
     warn('replicationFactor', `${name} keeps replication factor ${factor}, not ${replicationFactor}; ${advice}`);
   }

@@ -69,7 +69,7 @@ export async function openSeedRecords(
 
 function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: GeneratedSeed, schemas: SeedSchemas) {
   if (keyField !== undefined && schemas.key !== null)
-    throw new InvalidSchema('keyField and keySchema exclude each other');
+    throw new InvalidSchema('keyField and keySchema are mutually exclusive');
   const planOf = (schema: RegisteredSchema | null): KeyOrValueGenerationPlan | null =>
     schema && { kind: 'schema', schema, message: schema.message };
   const make = createMessageGenerator(
@@ -157,7 +157,7 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
   // Reject binary data. A leading zero byte suggests that it is already in a schema registry's wire format.
-  if (text === null || text.startsWith('\0')) throw new SchemaValueError([], 'it is binary; give the value as JSON');
+  if (text === null || text.startsWith('\0')) throw new SchemaValueError([], 'it is binary; provide the value as JSON');
   try {
     const value = parseJson(text);
     return fieldNames === null ? writer.write(value) : writeRow(writer, withFieldNames(value, fieldNames), new Set());

@@ -31,7 +31,7 @@ export type SeedOutcome =
   | { readonly kind: 'rejected'; readonly reason: string };
 
 const batchBytesMax = 512 * 1024;
-const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have changed since' } as const;
+const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have since changed' } as const;
 
 export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   const { target, store, schemaIds } = write;

@@ -72,10 +72,10 @@ export function planRehearsalDrill(
     measure('Wait until the controller reacts', () => measurements.waitForReaction(ids));
   const warmUp = (kind: 'acknowledged' | 'consumed', by: string): PlannedStep => ({
     ...step({ kind: 'wait', wait: { kind, by, more: 1 }, withinMs: warmUpMs }),
-    text: kind === 'consumed' ? `Wait until group ${by} reads` : `Wait until ${by} writes`,
+    text: kind === 'consumed' ? `Wait until group ${by} is consuming` : `Wait until ${by} is producing`,
   });
   const reproduce = downIds.map((id) => ({ ...kill(id), text: `Kill broker ${id} to match the source’s state` }));
-  const outage = without.length === 0 ? 'The cluster as it is now' : `Without ${describeTargets(without)}`;
+  const outage = without.length === 0 ? 'Current cluster state' : `Without ${describeTargets(without)}`;
   return {
     ...load,
     name: 'rehearsal',

@@ -208,7 +208,7 @@ function checkProgress(
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(observedMs(evidence));
-  const inspect = 'Look in the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
+  const inspect = 'Check the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
   return [
     ...finding('stalled-group:no-members', {
       level: 'warning',
@@ -219,7 +219,7 @@ function checkProgress(
     }),
     ...finding('stalled-group:stuck', {
       level: 'warning',
-      title: `${counted(groupCount(certain), 'group has', 'groups have')} members, but an offset does not advance`,
+      title: `${counted(groupCount(certain), 'group has', 'groups have')} members, but an offset is not advancing`,
       consequence: `Records have waited for over ${formatPeriod(stallThresholdMs)}, and the offset did not move in ${observed}.`,
       ...groupFields(certain, lagText),
       fix: inspect,

@@ -15,10 +15,10 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
   if (isQuorumUnreachable === true) {
     return finding('fragile-quorum:no-leader', {
       level: 'critical',
-      title: 'No active controller responds',
+      title: 'No active controller is responding',
       consequence: `${frozen} Dead brokers stay listed as in sync, so the cluster looks healthier than it is.`,
       affected: {},
-      details: ['Brokers respond, but DescribeQuorum does not.'],
+      details: ['Brokers are reachable, but DescribeQuorum gets no response.'],
       fix: 'Start the controllers that are down, and stop no other node until the quorum has a leader.',
     });
   }

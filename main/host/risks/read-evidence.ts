@@ -233,7 +233,7 @@ function chooseProducerSample(
     })
     .sort((a, b) => (maxTimestamps.get(nameOf(b)) ?? 0) - (maxTimestamps.get(nameOf(a)) ?? 0));
   const skipped = candidates.splice(producerPartitionsMax).map(({ topic }) => topic);
-  const reason = `only the ${producerPartitionsMax} topics that were written last are sampled`;
+  const reason = `only the ${producerPartitionsMax} most recently written topics are sampled`;
   if (skipped.length > 0) gaps.add('producer-sample', reason, skipped);
   return candidates;
 }

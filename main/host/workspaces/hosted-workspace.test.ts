@@ -52,7 +52,7 @@ test('a failure to open the cluster is shown with advice for the UI instead of c
   await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
   expect(workspace.view).toMatchObject({
     state: 'failed',
-    problem: 'port 9092 is taken. stop the program that uses this port, or give the workspace another first port',
+    problem: 'port 9092 is taken. stop the program that uses this port, or change the workspace’s first port',
   });
   await workspace.stop();
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });

@@ -168,7 +168,7 @@ export class HostedWorkspace {
 function withUiAdvice(error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const advice: Readonly<Record<string, string>> = {
-    PORT_TAKEN: 'stop the program that uses this port, or give the workspace another first port',
+    PORT_TAKEN: 'stop the program that uses this port, or change the workspace’s first port',
     DIRECTORY_IN_USE: 'stop that process first',
   };
   return new ClusterError(error.code, error.message, advice[error.code] ?? error.advice, error);

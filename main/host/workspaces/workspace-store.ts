@@ -391,7 +391,7 @@ export class WorkspaceStore {
   #requireFreeName(name: string, self: string | null): void {
     const same = this.list().workspaces.find((each) => each.name === name && each.id !== self);
     if (same === undefined) return;
-    throw new ClusterError('NAME_TAKEN', `a cluster named ${name} already exists`, 'give it another name');
+    throw new ClusterError('NAME_TAKEN', `a cluster named ${name} already exists`, 'choose another name');
   }
 
   #rewriteClusterId(path: string, clusterId: string): void {

@@ -509,5 +509,9 @@ function ignorePreferenceErrors<Result>(access: () => Result): Result | null {
 }
 
 function runningElsewhereError({ name }: StoredWorkspace, pid: number): ClusterError {
-  return new ClusterError('DIRECTORY_IN_USE', `${name} is run by highwater with pid ${pid}`, 'stop that process first');
+  return new ClusterError(
+    'DIRECTORY_IN_USE',
+    `${name} is in use by highwater with pid ${pid}`,
+    'stop that process first',
+  );
 }

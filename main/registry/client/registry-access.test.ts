@@ -97,7 +97,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
   expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(
-    /signed by CN=Test authority, which is not trusted here .*add that authority to the registry’s certificates/,
+    /signed by CN=Test authority, which is not trusted here .*add that CA to the registry’s certificates/,
   );
   expect(await describeFailedSteps(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
     /client certificate/,
@@ -109,7 +109,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
 test('the connection test names the setting to fix for each failure', async () => {
   const { url, stop } = await startTestRegistry();
   expect(await describeFailedSteps(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
-    `does not speak TLS. write ${url}`,
+    `does not use TLS. change the address to ${url}`,
   );
   expect(await describeFailedSteps(createTestRegistryAccess(url, { login: 'none' }))).toContain(
     'requires a login. choose a login method',

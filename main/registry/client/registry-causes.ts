@@ -31,7 +31,7 @@ export async function explainUnreachable(
     };
   }
   if (/wrong version number|packet length too long/i.test(message)) {
-    return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
+    return { message: `${url.host} does not use TLS`, advice: `change the address to http://${url.host}` };
   }
   if (/certificate required|bad certificate|unknown ca|handshake failure/i.test(message)) {
     const advice = `add a client certificate that the ${server} trusts, with its key, to the ${server}’s certificates`;
@@ -42,10 +42,10 @@ export async function explainUnreachable(
       if (selectProxy(url) === null) return explainCertificate(url, tls, message, server);
       return {
         message,
-        advice: `add the authority of the ${server}, or of a proxy that inspects TLS, to its certificates`,
+        advice: `add the CA of the ${server}, or of a proxy that inspects TLS, to its certificates`,
       };
     case 'refused':
-      return { message, advice: `check the port of the ${server}’s address, and that the ${server} runs` };
+      return { message, advice: `check the port of the ${server}’s address, and that the ${server} is running` };
     case 'timeout':
       return { message, advice: 'a firewall drops the packets, or the address belongs to another network (VPN?)' };
     default: {
@@ -72,7 +72,7 @@ async function explainCertificate(
     if (handshake.problem === null) return { message, advice: 'try again' };
     const cause = explainCertificateFailure(host, handshake.problem, handshake.certificate);
     const isUnknown = !/^(CERT_|ERR_TLS)/.test(handshake.problem);
-    return isUnknown ? { ...cause, advice: `add that authority to the ${server}’s certificates` } : cause;
+    return isUnknown ? { ...cause, advice: `add that CA to the ${server}’s certificates` } : cause;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return { message: error.message, advice: 'compare the TLS versions and certificates of both sides' };
@@ -82,7 +82,10 @@ async function explainCertificate(
 export function explainAccessDenied(status: number, { login, user, cloud }: RegistrySettings): FailureExplanation {
   if (status === 403) {
     const account = user === '' ? 'this login' : user;
-    return { message: `${account} may not list subjects`, advice: 'give it access to subjects, or use another login' };
+    return {
+      message: `${account} is not authorized to list subjects`,
+      advice: 'grant it access to subjects, or use another login',
+    };
   }
   if (login === 'none') return { message: 'the registry requires a login', advice: 'choose a login method' };
   const advice = {
@@ -91,7 +94,7 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
     bearer: 'check the token, and whether it has expired',
     oauth: `check the scope${cloud === undefined ? ', and for Confluent Cloud the logical cluster and the identity pool' : ', the logical cluster and the identity pool'}`,
   };
-  return { message: 'the registry refuses this login', advice: advice[login] };
+  return { message: 'the registry rejected this login', advice: advice[login] };
 }
 
 export function explainNotARegistry({ host }: URL): FailureExplanation {

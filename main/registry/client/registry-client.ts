@@ -74,8 +74,8 @@ export class RegistryClient {
         if (method !== 'GET' && error.code === 'timeout') break;
       }
     }
-    const message = `the schema registry does not respond: ${last?.message ?? ''}`;
-    const advice = 'test the connection in its settings: the test names the cause';
+    const message = `the schema registry is not responding: ${last?.message ?? ''}`;
+    const advice = 'test the connection in its settings to find the cause';
     throw new ClusterError('REGISTRY_UNREACHABLE', message, advice, last);
   }
 

@@ -45,7 +45,7 @@ export async function testRegistryConnection(access: RegistryConnectionOptions, 
   for (const url of endpoint.urls) {
     const text = url.href.replace(/\/$/, '');
     const problem = await findRegistryProblem({ ...endpoint, urls: [url] }, settings);
-    if (problem === null) report('registry', text, `the registry responds at ${text}`);
+    if (problem === null) report('registry', text, `the registry is reachable at ${text}`);
     else if (problem.stage === 'registry') report('registry', text, problem.message, problem.advice);
     else {
       report('registry', text, `${text} responds`);

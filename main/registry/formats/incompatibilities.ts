@@ -10,7 +10,9 @@ export function findIncompatibilities(
   isLenient: boolean,
 ): readonly Incompatibility[] {
   if (next.type !== old.type) {
-    return [{ type: 'SCHEMA_TYPE_CHANGED', path: null, message: `the schema was ${old.type} and is ${next.type}` }];
+    return [
+      { type: 'SCHEMA_TYPE_CHANGED', path: null, message: `the schema type changed from ${old.type} to ${next.type}` },
+    ];
   }
   const isBackward = level.startsWith('BACKWARD') || level.startsWith('FULL');
   const isForward = level.startsWith('FORWARD') || level.startsWith('FULL');

@@ -86,7 +86,7 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTlsCertificate
       minVersion: 'TLSv1.2',
     });
   } catch (error) {
-    const message = `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`;
+    const message = `the configured certificate or key can't be used: ${tlsErrorMessage(error)}`;
     throw new NetworkError('handshake', message, error);
   }
 }

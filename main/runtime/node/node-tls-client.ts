@@ -48,7 +48,7 @@ export function performTlsHandshake(
       // exact reason.
       socket = loadTlsModule().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
     } catch (error) {
-      fail('handshake', `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`, error);
+      fail('handshake', `the configured certificate or key can't be used: ${tlsErrorMessage(error)}`, error);
       return;
     }
     const onError = (error: Error): void => fail(codeOf(error), `${where}: ${tlsErrorMessage(error)}`, error);

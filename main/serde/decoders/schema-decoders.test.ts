@@ -218,7 +218,7 @@ test('Avro: accepts a schema and its references in either order, and names missi
   for (const text of [`${money}\n${order}`, `${order}\n${money}`, `${response}\n${money}`]) {
     expect(textOf('avro', text, long)).toBe('{"total":{"cents":1669859068457630241}}');
   }
-  expect(checkSchema('avro', response).problem).toContain('the schema refers to shop.Money: paste it, too');
+  expect(checkSchema('avro', response).problem).toContain('the schema refers to shop.Money: paste that as well');
 });
 
 test('falls back to automatic decoding when the saved schema no longer exists', () => {

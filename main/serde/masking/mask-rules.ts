@@ -90,7 +90,7 @@ function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | unde
 
 /** Returns the reason why the rules are invalid, or null. */
 export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
-  if (mode === 'only' && paths.length === 0) return 'name at least one field to mask';
+  if (mode === 'only' && paths.length === 0) return 'specify at least one field to mask';
   return paths.map(parseMaskPath).find((path) => typeof path === 'string') ?? null;
 }
 

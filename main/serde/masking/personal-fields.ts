@@ -92,7 +92,7 @@ export class PersonalFieldFinder {
       for (let length = 2; length <= names.length; length++) {
         const name = normalizeFieldName(names[length - 1] ?? '');
         const byName = personalNames.find(([pattern]) => pattern.test(name))?.[1];
-        if (byName !== undefined) return this.#suggest(names.slice(0, length), `is named like ${byName}`);
+        if (byName !== undefined) return this.#suggest(names.slice(0, length), `has a name that suggests ${byName}`);
       }
     }
   }

@@ -98,7 +98,7 @@ export class ProtoMasker {
       return writeField(out, { ...written, body });
     }
     const reader = new ByteReader(written.body);
-    if (written.wire !== wireTypeOf(type)) reader.fail('a field has another wire type than in the schema');
+    if (written.wire !== wireTypeOf(type)) reader.fail('a field’s wire type does not match the schema');
     if (cursor.isUntouched || (!cursor.masks && written.wire !== lengthDelimited)) return writeField(out, written);
     writeTag(out, written.number, written.wire);
     this.#maskValue(type, reader, cursor, out, depth);

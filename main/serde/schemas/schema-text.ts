@@ -70,6 +70,6 @@ export function withReferenceHint<Result>(texts: readonly SchemaText[], compile:
   } catch (error) {
     const missing = texts.flatMap(({ references }) => references);
     if (!(error instanceof InvalidSchema) || missing.length === 0) throw error;
-    throw new InvalidSchema(`${error.message}; the schema refers to ${missing.join(', ')}: paste it, too`);
+    throw new InvalidSchema(`${error.message}; the schema refers to ${missing.join(', ')}: paste that as well`);
   }
 }

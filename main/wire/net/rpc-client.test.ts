@@ -60,7 +60,7 @@ describe('RpcClient on real sockets', () => {
     ]);
     expect(answers[0].controllerId).toBe(7);
     expect(answers[1].errorCode).toBe(0);
-    expect(() => client.versionOf(fetchApi as Api)).toThrow('does not offer Fetch');
+    expect(() => client.versionOf(fetchApi as Api)).toThrow('does not support Fetch');
     await expect(client.send(fetchApi, {})).rejects.toMatchObject({ name: 'UnsupportedVersionError' });
     client.close();
     await expect(client.send(heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'closed' });

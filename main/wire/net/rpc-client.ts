@@ -152,7 +152,7 @@ export class RpcClient {
     if (supported === undefined || version < Math.max(supported.min, api.versions.min)) {
       throw new UnsupportedVersionError(
         supported === undefined
-          ? `this cluster does not offer ${api.name}`
+          ? `this cluster does not support ${api.name}`
           : `${this.#address} does not serve a version of ${api.name} that Highwater supports`,
       );
     }
@@ -245,7 +245,7 @@ export class RpcClient {
       this.close();
       if (error instanceof NetworkError) throw error;
       const message = errorMessage(error);
-      throw new NetworkError('handshake', `${this.#address} refuses the login: ${message}`, error);
+      throw new NetworkError('handshake', `${this.#address} rejected the login: ${message}`, error);
     }
   }
 

@@ -30,7 +30,7 @@ it("every description belongs to a defined setting, apart from the authorizer's 
 
 it("a broker setting's description is derived from the related topic, group or unprefixed setting", () => {
   expect(settingDescription(texts, BROKER, 'log.retention.ms')).toMatch(
-    /^Topics use this value unless they set retention.ms\. How long/,
+    /^Topics use this value unless they set retention.ms\. The minimum time/,
   );
   expect(settingDescription(texts, BROKER, 'group.share.max.session.timeout.ms')).toBe(
     'The maximum value of share.session.timeout.ms that a group may set.',

@@ -40,7 +40,7 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
     const externalSetting = externalCredentialSettings.find((each) => values.has(each));
     throw new ClusterError(
       'NO_LOGIN',
-      `profile ${name} holds no keys${externalSetting === undefined ? '' : `: it obtains them through ${externalSetting}`}`,
+      `profile ${name} contains no keys${externalSetting === undefined ? '' : `: it obtains them through ${externalSetting}`}`,
       `export its keys and choose that file: aws configure export-credentials --profile ${name} --format env > FILE`,
     );
   }

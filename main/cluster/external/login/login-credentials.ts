@@ -61,7 +61,7 @@ function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, sources
   const isFixedToken = mechanism === 'OAUTHBEARER' && (token?.url ?? '') === '';
   if (password !== '' && (user !== '' || isFixedToken)) return { user, password };
   const [what, remedy] = isFixedToken
-    ? ['a token, or the endpoint that gives one', 'fill in either']
+    ? ['a token or a token endpoint', 'enter one of them']
     : ['a user and a password', 'fill in both, or choose PLAINTEXT or SSL'];
   const where =
     loginFrom === undefined || loginFrom.from === 'form' ? '' : `; ${describeLoginSource(loginFrom)} has none`;
@@ -144,7 +144,7 @@ function textFrom(path: string, sources: CredentialSources): string {
     return decodeTextFile(sources.readFile(path));
   } catch (error) {
     const message = `${path} can't be read: ${errorMessage(error)}`;
-    throw new ClusterError('NO_LOGIN', message, 'name another file, or enter the login', error);
+    throw new ClusterError('NO_LOGIN', message, 'select another file, or enter the login', error);
   }
 }
 

@@ -82,7 +82,7 @@ export class ReplicaHandover {
           'REPLICAS_NEED_BROKER',
           `${stuck.length} partitions, such as ${nameOf(first)}, have ${first.replicas.length} replicas, ` +
             `but without broker ${brokerId} only ${others.length} brokers are left`,
-          'add another broker first, or give these topics fewer replicas',
+          'add another broker first, or reduce the replication factor of these topics',
         );
       }
       const leaving = [...moving.values()].filter(({ removing }) => removing.includes(brokerId));

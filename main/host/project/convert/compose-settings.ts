@@ -58,7 +58,7 @@ export function convertBrokerSettings(
   for (const [name, { value, variable, skip }] of brokers.flatMap((settings) => [...settings])) {
     if (replacedSetting.test(name)) continue;
     if (seen.has(name)) {
-      if (configs.has(name) && seen.get(name) !== value) skip(`${variable}: an earlier broker has another value`);
+      if (configs.has(name) && seen.get(name) !== value) skip(`${variable}: an earlier broker has a different value`);
       continue;
     }
     seen.set(name, value);

@@ -57,7 +57,7 @@ export function convertCompose(document: YamlDocument, skipAtLine: (line: number
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {
     zookeeper: 'Highwater uses KRaft',
-    controller: 'every broker is a controller, too',
+    controller: 'every broker is also a controller',
     other: createsTopics ? 'only its literal topic creations are read' : 'it is not a broker or a schema registry',
   };
   if (role !== 'broker' && role !== 'registry') skipAt()(`service ${name}: ${reasons[role]}`);
@@ -80,7 +80,7 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
     brokers.map((broker) => valueOf(broker, 'zookeeper.connect') ?? valueOf(broker, 'controller.quorum.voters')),
   );
   if (quorums.size > 1) {
-    brokers.at(-1)?.service.skipAt()('the brokers name different quorums, but they all become one cluster');
+    brokers.at(-1)?.service.skipAt()('the brokers belong to different quorums, but they all become one cluster');
   }
   const port = convertPorts(brokers);
   const configs = convertBrokerSettings(

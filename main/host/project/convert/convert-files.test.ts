@@ -69,7 +69,7 @@ services:
     'KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3 is more than',
     'KAFKA_HEAP_OPTS: it configures the JVM',
     'line 17: port 19092 of service two',
-    'line 20: KAFKA_CFG_NUM_PARTITIONS: an earlier broker has another value',
+    'line 20: KAFKA_CFG_NUM_PARTITIONS: an earlier broker has a different value',
     'line 25: replication factor 3 of topic orders',
     'line 25: topic "$name"',
   ]) {

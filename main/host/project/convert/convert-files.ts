@@ -25,7 +25,7 @@ const defaultBrokers = 3;
 
 class SourceFileError extends InvalidFileError {
   readonly code = 'BAD_SOURCE_FILE';
-  readonly advice = 'give a compose file or KafkaTopic resources; render a Helm template first';
+  readonly advice = 'provide a compose file or KafkaTopic resources; render a Helm template first';
 }
 
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */

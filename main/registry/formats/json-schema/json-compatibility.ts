@@ -150,7 +150,7 @@ class Comparison {
     }
     return old.kind === next.kind
       ? []
-      : [createIncompatibility('TYPE_CHANGED', path, `the type was ${old.kind} and is ${next.kind}`)];
+      : [createIncompatibility('TYPE_CHANGED', path, `the type changed from ${old.kind} to ${next.kind}`)];
   }
 
   /**
@@ -285,7 +285,7 @@ class Comparison {
           createIncompatibility(
             isMore ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED',
             at,
-            `"${name}" needs other properties`,
+            `"${name}" now requires different properties`,
           ),
         ];
       }
@@ -393,7 +393,7 @@ function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Sc
     createIncompatibility(
       'REQUIRED_ATTRIBUTE_ADDED',
       [...path, 'required', name],
-      `property "${name}" is required now, without a default`,
+      `property "${name}" is now required and has no default`,
     ),
   ];
 }

@@ -46,7 +46,7 @@ function nodeText(node: SchemaNode): string {
           ? null
           : node.rest === 'nothing'
             ? 'no other properties'
-            : 'other properties by schema';
+            : 'other properties must match a schema';
       return withLimits('object', node.limits, rest);
     }
     case 'array':

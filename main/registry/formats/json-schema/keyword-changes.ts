@@ -16,7 +16,11 @@ export function findTightenedLimits(old: KeywordLimits, next: KeywordLimits, pat
     const isUpper = /max/i.test(keyword);
     if (isUpper ? is >= was : is <= was) return [];
     return [
-      createIncompatibility(`${name}_${isUpper ? 'DECREASED' : 'INCREASED'}`, at, `${keyword} was ${was} and is ${is}`),
+      createIncompatibility(
+        `${name}_${isUpper ? 'DECREASED' : 'INCREASED'}`,
+        at,
+        `${keyword} changed from ${was} to ${is}`,
+      ),
     ];
   });
 }
@@ -43,7 +47,7 @@ export function findIncompatibleNumberChanges(old: NumberNode, next: NumberNode,
 
 function multiples(was: string | null, is: string | null, path: SchemaPath): Incompatibilities {
   if (is === null) return [];
-  if (was === null) return [createIncompatibility('MULTIPLE_OF_ADDED', path, `numbers must be multiples of ${is} now`)];
+  if (was === null) return [createIncompatibility('MULTIPLE_OF_ADDED', path, `numbers must now be multiples of ${is}`)];
   if (isMultiple(was, is)) return [];
   const type = isMultiple(is, was) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED';
   return [createIncompatibility(type, path, `numbers were multiples of ${was} and must be multiples of ${is}`)];

@@ -35,7 +35,7 @@ export function findProtoIncompatibilities(
   writer: ProtoFileWithNames,
 ): readonly Incompatibility[] {
   const [was, is] = [writer.names.packageName, reader.names.packageName];
-  const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package was "${was}" and is "${is}"`)];
+  const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package changed from "${was}" to "${is}"`)];
   const comparison = new Comparison(reader.names, writer.names);
   return [...moved, ...comparison.types(reader.file.types, writer.file.types, { path: '#', reader: is, writer: was })];
 }
@@ -121,7 +121,7 @@ class Comparison {
       return found;
     const group = groupOf(reader.type, this.#reader.find(reader.type, location.reader));
     if (group === null || group.includes('string')) return [];
-    const message = `field "${reader.name}" was ${writer.label} and is ${reader.label}`;
+    const message = `field "${reader.name}" changed from ${writer.label} to ${reader.label}`;
     return [problem('FIELD_NUMERIC_LABEL_CHANGED', location.path, message)];
   }
 
@@ -132,13 +132,13 @@ class Comparison {
     if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, location)];
     if (isGroup !== null || is === null || was === null) {
       if (isGroup === wasGroup) return [];
-      const message = `field "${field}" was ${writer} and is ${reader}, which is not wire-compatible`;
+      const message = `field "${field}" changed from ${writer} to ${reader}, which is not wire-compatible`;
       return [problem('FIELD_SCALAR_KIND_CHANGED', location.path, message)];
     }
     const changed = problem(
       'FIELD_NAMED_TYPE_CHANGED',
       location.path,
-      `field "${field}" was ${writer} and is ${reader}`,
+      `field "${field}" changed from ${writer} to ${reader}`,
     );
     if (is.localName !== was.localName) return [changed];
     const inside = this.#compareImported(is, was);

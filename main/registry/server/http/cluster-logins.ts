@@ -78,6 +78,6 @@ export class BrokerBackedAuthenticator {
         if (error.cause instanceof LoginError) return false;
       }
     }
-    throw new RegistryError('failed', 'no broker responds, so the login can’t be checked');
+    throw new RegistryError('failed', 'no broker is responding, so the login can’t be checked');
   }
 }

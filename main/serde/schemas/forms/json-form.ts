@@ -118,7 +118,7 @@ function objectForm(schema: JsonObject, root: Json): ValueFormDescription {
   const properties = schema.get('properties');
   const rest = schema.get('additionalProperties') ?? true;
   if (!isObject(properties) || properties.size === 0) {
-    return { kind: 'map', words: 'members of any name', items: () => formOf(rest, root) };
+    return { kind: 'map', words: 'properties with any name', items: () => formOf(rest, root) };
   }
   const required = schema.get('required');
   const fieldOf = ([name, each]: readonly [string, Json]): FormField => {

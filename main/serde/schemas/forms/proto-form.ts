@@ -21,7 +21,7 @@ const wellKnown: ReadonlyMap<string, ValueFormDescription> = new Map<string, Val
   ['google.protobuf.Timestamp', { kind: 'text', words: 'time, like 2026-01-31T12:30:00Z' }],
   ['google.protobuf.Duration', { kind: 'text', words: 'duration, like 1.5s' }],
   ['google.protobuf.FieldMask', { kind: 'text', words: 'comma-separated field names' }],
-  ['google.protobuf.Struct', { kind: 'map', words: 'any members', items: () => any }],
+  ['google.protobuf.Struct', { kind: 'map', words: 'any properties', items: () => any }],
   ['google.protobuf.ListValue', { kind: 'list', words: 'any list', items: () => any }],
   ['google.protobuf.Value', any],
   ['google.protobuf.Any', { kind: 'any', words: 'a message as JSON, with its type as "@type"' }],
@@ -32,7 +32,7 @@ function fieldOf(field: MessageField): FormField {
   const one = valueForm(type);
   const form: ValueFormDescription =
     mapKey !== null
-      ? { kind: 'map', words: `map by ${mapKey}`, items: () => one }
+      ? { kind: 'map', words: `map keyed by ${mapKey}`, items: () => one }
       : isRepeated
         ? { kind: 'list', words: 'list', items: () => one }
         : one;

@@ -132,7 +132,7 @@ test('supports JSON Schema references, alternatives and additional properties', 
     ['n', 'number', 'integer, from 1', null],
     ['by', 'choice', 'Card or Cash', null],
     ['note', 'choice', 'string or null', 'left out, default ""'],
-    ['more', 'map', 'members of any name', 'left out'],
+    ['more', 'map', 'properties with any name', 'left out'],
     ['self', 'record', 'object', 'left out'],
   ]);
   const by = choice(form, 'by');

@@ -156,7 +156,7 @@ export class ScramLogin {
     // different login.
     if (!nonce.startsWith(this.#nonce) || nonce === this.#nonce) throw notProved('its challenge does not match');
     if (iterations < this.#mechanism.iterationsMin || iterations > iterationsMax) {
-      throw notProved(`it asks for ${iterations} iterations`);
+      throw notProved(`it requested ${iterations} iterations`);
     }
     const salted = deriveSaltedPassword(
       this.#mechanism,
