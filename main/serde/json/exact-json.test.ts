@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { indentJson } from './exact-json.ts';
+import { indentJson, parseJsonWithExactNumbers } from './exact-json.ts';
+import { JsonNumber } from './json-tree.ts';
 
 test('indentJson returns more than lengthMax characters when it truncates, so that callers can detect truncation', () => {
   const items = Array.from({ length: 40 }, (_, index) => ({ index, inner: { deeper: [index] } }));
@@ -10,5 +11,13 @@ test('indentJson returns more than lengthMax characters when it truncates, so th
       expect(indentJson(given, lengthMax).length).toBeGreaterThan(lengthMax);
     }
     expect(indentJson(given, whole.length)).toBe(whole);
+  }
+});
+
+test('a long number keeps all its digits wherever the decimal point is', () => {
+  const digits = '1234567891234567891';
+  for (let point = 1; point < digits.length; point++) {
+    const text = `${digits.slice(0, point)}.${digits.slice(point)}`;
+    expect(parseJsonWithExactNumbers(`[${text}]`)).toEqual([new JsonNumber(text)]);
   }
 });

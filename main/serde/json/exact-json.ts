@@ -102,7 +102,7 @@ export function indentJson(text: string, lengthMax = Infinity): string {
 export function parseJsonWithExactNumbers(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
   // Use the slower exact parser only for long numbers, trailing zeros and exponents. Most texts have none.
-  return /\d{16}|\.\d*0(?!\d)|\d[eE]/.test(text) ? plainValue(parseJson(text, { depthMax: Infinity })) : parsed;
+  return /\d[\d.]{15}|\.\d*0(?!\d)|\d[eE]/.test(text) ? plainValue(parseJson(text, { depthMax: Infinity })) : parsed;
 }
 
 function plainValue(value: Json): unknown {
