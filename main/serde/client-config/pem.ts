@@ -39,7 +39,11 @@ function derLabel(bytes: Uint8Array): string | null {
   const inner = contentOf(bytes, 0);
   if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;
   const first = bytes[inner.begin];
-  if (first === 0x30) return 'CERTIFICATE';
+  if (first === 0x30) {
+    // Certificates and encrypted keys both start with a sequence. Only in a key is it followed by an octet string.
+    const second = bytes[contentOf(bytes, inner.begin)?.end ?? bytes.length];
+    return second === 0x04 ? 'ENCRYPTED PRIVATE KEY' : 'CERTIFICATE';
+  }
   // A DER private key starts with a one-byte version number. The tag of the element after the version identifies the
   // key format.
   if (first !== 0x02 || bytes[inner.begin + 1] !== 1) return null;
