@@ -26,16 +26,18 @@ function setUp(partMs = 0) {
   const world = new SimulatedWorld({ seed: 1 });
   const applied: AssignmentChanges[] = [];
   const { clock } = world.runtimeFor(1);
+  const hasMoreFlags: boolean[] = [];
   let busyMs = 0;
   const queue = new ReplicaAssignmentQueue({
     clock: { ...clock, monotonicMs: () => clock.monotonicMs() + busyMs },
-    apply: (changes) => {
+    apply: (changes, hasMore) => {
       applied.push(changes);
+      hasMoreFlags.push(hasMore);
       busyMs += partMs;
     },
     isUrgent: (topic) => topic.startsWith('__'),
   });
-  return { world, applied, queue };
+  return { world, applied, hasMoreFlags, queue };
 }
 
 test('applies a small set of changes synchronously', () => {
@@ -87,4 +89,10 @@ test('yields to the event loop when its time slice is used up', async () => {
   expect(await partsPerIteration(0)).toBe(changesPerIteration / changesPerChunk);
   expect(await partsPerIteration(6)).toBe(2);
   expect(await partsPerIteration(60)).toBe(1);
+});
+
+test('reports that no chunk follows a large update that contains only internal topics', () => {
+  const { hasMoreFlags, queue } = setUp();
+  queue.enqueue({ removed: [], changed: many('__consumer_offsets', changesPerIteration + 2) });
+  expect(hasMoreFlags).toEqual([false]);
 });

@@ -61,7 +61,8 @@ export class ReplicaAssignmentQueue {
       removed: changes.removed.filter(({ topic }) => isUrgent(topic)),
       changed: changes.changed.filter(({ topic }) => isUrgent(topic)),
     };
-    if (urgent.removed.length + urgent.changed.length > 0) apply(urgent, true);
+    const urgentCount = urgent.removed.length + urgent.changed.length;
+    if (urgentCount > 0) apply(urgent, !this.isDone || urgentCount < changes.removed.length + changes.changed.length);
     for (const each of changes.removed) {
       if (isUrgent(each.topic)) continue;
       this.#changed.delete(keyOf(each));
